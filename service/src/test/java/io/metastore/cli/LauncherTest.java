@@ -2,7 +2,11 @@ package io.metastore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.cli.etcdctl.command.Command;
+import io.metastore.cli.etcdctl.flags.Flag;
+import java.io.File;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,13 +16,16 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher with a program and a Java that only write down how they are called. */
@@ -31,6 +38,7 @@ class LauncherTest {
     private Path javaHome;
     private String said = "";
     private String program = "metastore";
+    private Redirect input = Redirect.PIPE;
 
     @BeforeEach
     void distribution() throws IOException {
@@ -72,6 +80,7 @@ class LauncherTest {
         List<String> command = new ArrayList<>(List.of("sh", root.resolve(program).toString()));
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.redirectInput(input);
         builder.environment().put("JAVA_HOME", javaHome.toString());
         builder.environment().remove("METASTORE_JAVA_OPTS");
         Process process = builder.start();
@@ -103,13 +112,63 @@ class LauncherTest {
                 .doesNotContain("jvm.options");
     }
 
+    /** Each way to write each flag that can come before a command. */
+    static Stream<String> leadingFlags() {
+        List<String> forms = new ArrayList<>(List.of("--context x", "--context=x", "-wjson"));
+        for (Flag flag : Command.globalFlags()) {
+            List<String> names = new ArrayList<>(List.of("--" + flag.name()));
+            if (flag.letter() != ' ') {
+                names.add("-" + flag.letter());
+            }
+            for (String name : names) {
+                forms.add(name + "=x");
+                forms.add(flag.kind() == Flag.Kind.BOOL ? name : name + " server");
+            }
+        }
+        return forms.stream();
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"--endpoints=127.0.0.1:1", "--user", "-w"})
-    void a_flag_for_a_connection_starts_no_member(String flag) throws Exception {
-        assertThat(calls(flag, "x", "get", "a"))
+    @MethodSource("leadingFlags")
+    void a_flag_before_a_command_starts_no_member(String flag) throws Exception {
+        assertThat(calls((flag + " del --prefix /x").split(" ", -1)))
                 .singleElement()
                 .asString()
                 .doesNotContain("jvm.options");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--max-request-bytes 100",
+                "--max-request-bytes=100 server",
+                "--discovery-srv example.com --name get",
+                "--discovery-srv",
+                "-wal-dir get",
+                "--cert-file get"
+            })
+    void flags_without_a_command_start_a_member(String flags) throws Exception {
+        assertThat(calls(flags.split(" ", -1))).last().asString().contains("jvm.options", "-jar");
+    }
+
+    @Test
+    void a_bench_has_its_options_after_flags_too() throws Exception {
+        assertThat(calls("--endpoints=a:1", "bench", "put"))
+                .singleElement()
+                .asString()
+                .contains("-XX:+UseParallelGC");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"del a", "--debug del a", "--unknown del a"})
+    @EnabledOnOs(OS.LINUX)
+    void the_program_always_learns_of_a_terminal(String arguments) throws Exception {
+        String property = "-Dio.metastore.terminal.in=true";
+        assertThat(calls(arguments.split(" ", -1))).last().asString().doesNotContain(property);
+
+        // Opening this file creates a new terminal.
+        input = Redirect.from(new File("/dev/ptmx"));
+        assertThat(calls(arguments.split(" ", -1))).last().asString().contains(property);
     }
 
     @Test
@@ -159,6 +218,8 @@ class LauncherTest {
 
         String whole = "/metastore." + ending + " .*/quarkus-run.jar ";
         assertThat(calls("server")).last().asString().containsPattern(whole);
+        assertThat(calls("help", "server")).last().asString().containsPattern(whole);
+        assertThat(calls("--hex", "--help")).last().asString().containsPattern(whole);
         assertThat(calls("snapshot", "save", "a")).last().asString().containsPattern(whole);
         assertThat(calls("--endpoints=a", "get", "a"))
                 .last()

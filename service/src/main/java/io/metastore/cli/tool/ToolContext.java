@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  */
 public record ToolContext(Console console, boolean terminal, LongSupplier nanoTime) {
     /** Set by the launcher, because Java cannot detect this. */
-    private static final String TERMINAL = "metastore.terminal";
+    private static final String TERMINAL = "io.metastore.terminal.err";
 
     /** The environment of this process. */
     public static ToolContext of(Console console) {

@@ -11,10 +11,10 @@ public record Interaction(boolean reads, boolean answers) {
     public static final Interaction NONE = new Interaction(false, false);
 
     /** The launcher sets these properties, because Java cannot tell which streams are terminals. */
-    private static final String INPUT = "metastore.terminal.in";
+    private static final String INPUT = "io.metastore.terminal.in";
 
-    private static final String OUTPUT = "metastore.terminal.out";
-    private static final String ERRORS = "metastore.terminal";
+    private static final String OUTPUT = "io.metastore.terminal.out";
+    private static final String ERRORS = "io.metastore.terminal.err";
 
     static Interaction ofProcess() {
         // Questions go to the error stream, so that the output can be redirected.
