@@ -1,8 +1,10 @@
 package io.metastore.cli;
 
+import io.metastore.app.config.NearestName;
 import io.metastore.app.config.SettingException;
 import io.metastore.cli.bench.BenchCommand;
 import io.metastore.cli.cert.CertCommand;
+import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
@@ -13,7 +15,9 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
@@ -139,12 +143,20 @@ final class CommandTree {
         if (!(wrong instanceof UnmatchedArgumentException unmatched)) {
             return wrong.getMessage();
         }
-        var suggestions = unmatched.getSuggestions();
-        String meant = suggestions.isEmpty() ? "" : "; did you mean " + suggestions.get(0) + "?";
         String word = unmatched.getUnmatched().get(0);
+        String meant = meant(unmatched, word).map("; did you mean %s?"::formatted).orElse("");
         boolean takesCommands = !wrong.getCommandLine().getSubcommands().isEmpty();
         String kind = unmatched.isUnknownOption() ? "flag" : takesCommands ? "command" : "argument";
         return "unknown %s \"%s\"%s".formatted(kind, word, meant);
+    }
+
+    /** Picocli does not know the commands that are shared with etcdctl. */
+    private static Optional<String> meant(UnmatchedArgumentException unmatched, String word) {
+        boolean command =
+                unmatched.getCommandLine().getParent() == null && !unmatched.isUnknownOption();
+        List<String> names = Stream.concat(NAMES.stream(), Etcdctl.names().stream()).toList();
+        return NearestName.of(word, command ? names : List.of())
+                .or(() -> unmatched.getSuggestions().stream().findFirst());
     }
 
     private static int failed(Console console, Exception failure) throws Exception {

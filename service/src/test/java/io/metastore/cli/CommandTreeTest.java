@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandTreeTest {
@@ -78,6 +79,20 @@ class CommandTreeTest {
         assertThat(run("servr")).isEqualTo(ExitCode.USAGE);
         assertThat(err.toString())
                 .startsWith("metastore: unknown command \"servr\"; did you mean server?");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "gte, get",
+        "ptu, put",
+        "dle, del",
+        "wacth, watch",
+        "shel, shell",
+        "snap, snapshot"
+    })
+    void all_commands_are_suggested(String written, String meant) {
+        assertThat(run(written)).isEqualTo(ExitCode.USAGE);
+        assertThat(err.toString()).contains("did you mean " + meant + "?");
     }
 
     @Test

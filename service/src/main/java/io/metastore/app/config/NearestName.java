@@ -17,21 +17,26 @@ public final class NearestName {
                 .filter(name -> edits(written, name) <= Math.max(2, written.length() / 3));
     }
 
+    /** Swapping two neighbours is one edit, because it is one slip of the fingers. */
     private static int edits(String left, String right) {
-        int[] row = new int[right.length() + 1];
-        for (int column = 0; column < row.length; column++) {
-            row[column] = column;
-        }
-        for (int line = 1; line <= left.length(); line++) {
-            int diagonal = row[0];
-            row[0] = line;
-            for (int column = 1; column < row.length; column++) {
-                int above = row[column];
-                int change = left.charAt(line - 1) == right.charAt(column - 1) ? 0 : 1;
-                row[column] = Math.min(diagonal + change, 1 + Math.min(above, row[column - 1]));
-                diagonal = above;
+        int[][] edits = new int[left.length() + 1][right.length() + 1];
+        for (int l = 0; l <= left.length(); l++) {
+            for (int r = 0; r <= right.length(); r++) {
+                if (l == 0 || r == 0) {
+                    edits[l][r] = l + r;
+                    continue;
+                }
+                int change = left.charAt(l - 1) == right.charAt(r - 1) ? 0 : 1;
+                int addition = 1 + Math.min(edits[l - 1][r], edits[l][r - 1]);
+                edits[l][r] = Math.min(edits[l - 1][r - 1] + change, addition);
+                if (l > 1
+                        && r > 1
+                        && left.charAt(l - 1) == right.charAt(r - 2)
+                        && left.charAt(l - 2) == right.charAt(r - 1)) {
+                    edits[l][r] = Math.min(edits[l][r], edits[l - 2][r - 2] + 1);
+                }
             }
         }
-        return row[right.length()];
+        return edits[left.length()][right.length()];
     }
 }

@@ -61,7 +61,8 @@ public final class Etcdctl {
         };
     }
 
-    private static List<String> names() {
+    /** The names of all commands. */
+    public static List<String> names() {
         return Stream.concat(CommandTable.NAMES.stream(), OF_PROGRAM.stream()).toList();
     }
 
