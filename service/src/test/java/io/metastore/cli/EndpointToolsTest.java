@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
 import io.metastore.api.etcdserverpb.HashKVRequest;
+import io.metastore.api.etcdserverpb.Member;
 import io.metastore.cli.tool.ExitCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The expected texts are what etcdctl 3.7.3 printed of the same answers. */
 class EndpointToolsTest {
@@ -108,5 +111,33 @@ class EndpointToolsTest {
                     .hasLineCount(2)
                     .contains(member.endpoint() + ",", other.endpoint() + ",");
         }
+    }
+
+    /** So is the list of a member that has restarted and finds no majority. */
+    @ParameterizedTest
+    @ValueSource(strings = {"health", "status", "hashkv"})
+    void a_member_without_a_client_url_is_a_failure(String command) {
+        member.members.add(Member.newBuilder().setID(0xab).addPeerURLs("http://m2:2380").build());
+
+        assertThat(run(command, "--cluster")).isEqualTo(ExitCode.FAILURE);
+        assertThat(tool.out()).startsWith(member.endpoint()).hasLineCount(1);
+        assertThat(tool.err()).contains("member ab (http://m2:2380)", "no client URL");
+
+        member.members.remove(0);
+        assertThat(run(command, "--cluster")).isEqualTo(ExitCode.FAILURE);
+    }
+
+    @Test
+    void a_member_without_a_client_url_is_unhealthy_in_json() {
+        member.members.set(0, Member.newBuilder().setID(0xab).setName("m2").build());
+
+        assertThat(run("health", "--cluster", "-w", "json")).isEqualTo(ExitCode.FAILURE);
+        assertThat(tool.out()).startsWith("[{\"endpoint\":\"member ab (m2)\",\"health\":false,");
+    }
+
+    @Test
+    void no_endpoint_at_all_is_no_success() {
+        assertThat(tool.run("endpoint", "health", "--endpoints=,")).isEqualTo(ExitCode.USAGE);
+        assertThat(tool.err()).contains("--endpoints is empty");
     }
 }

@@ -27,8 +27,8 @@ public final class DefragCommand {
     }
 
     private static int run(Invocation call) {
-        boolean all = call.arguments().isOn(Members.CLUSTER.name());
-        return defragment(call, all ? Members.leaderLast(call) : Members.given(call));
+        Members members = Members.leaderLast(call);
+        return members.exitCode(defragment(call, members.endpoints()));
     }
 
     static int defragment(Invocation call, List<String> endpoints) {

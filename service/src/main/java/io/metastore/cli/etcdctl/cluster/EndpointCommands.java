@@ -85,7 +85,8 @@ public final class EndpointCommands {
             Layout<Report<T>> layout) {
         int code = ExitCodes.OK;
         List<Report<T>> reports = new ArrayList<>();
-        for (String endpoint : Members.endpoints(call)) {
+        Members members = Members.chosen(call);
+        for (String endpoint : members.endpoints()) {
             try (Client member = call.connectTo(endpoint)) {
                 T response = request.apply(member.stub(MaintenanceGrpc::newBlockingStub));
                 reports.add(new Report<>(endpoint, response));
@@ -98,6 +99,6 @@ public final class EndpointCommands {
             }
         }
         call.print(new EndpointAnswer<>(reports, layout));
-        return code;
+        return members.exitCode(code);
     }
 }

@@ -62,14 +62,15 @@ final class EndpointHealthCommand {
     }
 
     private static int run(Invocation call) {
+        Members members = Members.chosen(call);
         List<Health> all =
-                Members.endpoints(call).stream().map(endpoint -> check(call, endpoint)).toList();
+                members.endpoints().stream().map(endpoint -> check(call, endpoint)).toList();
         if (call.output().isSimple()) {
             all.forEach(health -> line(call, health));
         } else {
             call.print(new EndpointAnswer<>(all, LAYOUT));
         }
-        if (!all.stream().allMatch(Health::isGood)) {
+        if (!members.complete() || !all.stream().allMatch(Health::isGood)) {
             throw new CommandFailure(ExitCodes.ERROR, "unhealthy cluster");
         }
         return ExitCodes.OK;

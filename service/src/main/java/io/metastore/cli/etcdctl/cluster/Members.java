@@ -1,49 +1,72 @@
 package io.metastore.cli.etcdctl.cluster;
 
+import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
+import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.tool.MemberWithoutUrl;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The members that a command talks to, one after the other. */
-final class Members {
+/**
+ * The members that a command talks to, one after the other.
+ *
+ * @param complete false if some are missing; the user has been told, and the command must fail
+ */
+record Members(List<String> endpoints, boolean complete) {
     static final Flag CLUSTER =
             Flag.bool("cluster", "Use all members of the cluster, not only --endpoints.");
 
-    private Members() {}
-
-    /** The endpoints that the user has named. */
+    /** The endpoints that the user has named, at least one. */
     static List<String> given(Invocation call) {
-        return Stream.of(call.arguments().text("endpoints").split(","))
-                .filter(endpoint -> !endpoint.isBlank())
-                .toList();
-    }
-
-    static List<String> endpoints(Invocation call) {
-        if (!call.arguments().isOn("cluster")) {
-            return given(call);
+        List<String> endpoints =
+                Stream.of(call.arguments().text("endpoints").split(","))
+                        .filter(endpoint -> !endpoint.isBlank())
+                        .toList();
+        if (endpoints.isEmpty()) {
+            throw new CommandFailure(
+                    ExitCodes.BAD_CONNECTION, "etcdclient: no available endpoints");
         }
-        return urls(list(call));
+        return endpoints;
     }
 
-    /** All members. What delays the leader delays every client. */
-    static List<String> leaderLast(Invocation call) {
+    /** The members that the flags choose. */
+    static Members chosen(Invocation call) {
+        return isCluster(call) ? of(call, list(call)) : new Members(given(call), true);
+    }
+
+    /** The same in another order. What delays the leader delays every client. */
+    static Members leaderLast(Invocation call) {
+        if (!isCluster(call)) {
+            return chosen(call);
+        }
         long leader =
                 call.client()
                         .stub(MaintenanceGrpc::newBlockingStub)
                         .status(StatusRequest.getDefaultInstance())
                         .getLeader();
         // False comes before true.
-        return urls(
+        return of(
+                call,
                 list(call).stream()
                         .sorted(Comparator.comparing(member -> member.getID() == leader))
                         .toList());
+    }
+
+    /** The exit code of a command whose requests have ended with this one. */
+    int exitCode(int ofRequests) {
+        return complete ? ofRequests : ExitCodes.ERROR;
+    }
+
+    private static boolean isCluster(Invocation call) {
+        return call.arguments().isOn(CLUSTER.name());
     }
 
     private static List<Member> list(Invocation call) {
@@ -53,7 +76,29 @@ final class Members {
                 .getMembersList();
     }
 
-    private static List<String> urls(List<Member> members) {
-        return members.stream().map(Member::getClientURLsList).flatMap(List::stream).toList();
+    private static Members of(Invocation call, List<Member> members) {
+        List<MemberWithoutUrl> missing = MemberWithoutUrl.among(members);
+        // Etcdctl leaves out members that have never started, but only gets a list from a majority.
+        boolean complete = missing.isEmpty() || (call.isEtcdctl() && isConfirmed(call, members));
+        if (!complete) {
+            missing.forEach(member -> call.terminal().note(member.message()));
+        }
+        return new Members(
+                members.stream().map(Member::getClientURLsList).flatMap(List::stream).toList(),
+                complete);
+    }
+
+    /** Whether a majority knows the same members. */
+    private static boolean isConfirmed(Invocation call, List<Member> members) {
+        try {
+            return members.containsAll(
+                    call.client()
+                            .stub(ClusterGrpc::newBlockingStub)
+                            .memberList(
+                                    MemberListRequest.newBuilder().setLinearizable(true).build())
+                            .getMembersList());
+        } catch (StatusRuntimeException noMajority) {
+            return false;
+        }
     }
 }

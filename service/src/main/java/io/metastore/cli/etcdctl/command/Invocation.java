@@ -81,18 +81,20 @@ public final class Invocation implements AutoCloseable {
     }
 
     /**
-     * The client URLs of all members, or the given endpoints if no member responds or accepts the
-     * password.
+     * The client URLs of all members, or the given endpoints if no member responds, accepts the
+     * password or knows a URL.
      */
     public List<String> allEndpoints() {
         try {
-            return client()
-                    .stub(ClusterGrpc::newBlockingStub)
-                    .memberList(MemberListRequest.getDefaultInstance())
-                    .getMembersList()
-                    .stream()
-                    .flatMap(member -> member.getClientURLsList().stream())
-                    .toList();
+            List<String> urls =
+                    client()
+                            .stub(ClusterGrpc::newBlockingStub)
+                            .memberList(MemberListRequest.getDefaultInstance())
+                            .getMembersList()
+                            .stream()
+                            .flatMap(member -> member.getClientURLsList().stream())
+                            .toList();
+            return urls.isEmpty() ? endpoints() : urls;
         } catch (StatusRuntimeException | CommandFailure noMember) {
             return endpoints();
         }

@@ -4,7 +4,6 @@ import io.metastore.api.etcdserverpb.HashKVResponse;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.etcdserverpb.StatusResponse;
-import io.metastore.cli.tool.Endpoint;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,9 +81,9 @@ final class AnswerFields {
     }
 
     /** The response of a member with its endpoint. */
-    static Map<String, Object> of(Endpoint endpoint, String name, Map<String, Object> answer) {
+    static Map<String, Object> of(String endpoint, String name, Map<String, Object> answer) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("Endpoint", endpoint.toString());
+        fields.put("Endpoint", endpoint);
         fields.put(name, answer);
         return fields;
     }

@@ -3,7 +3,6 @@ package io.metastore.cli.tool.cluster;
 import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.HashKVResponse;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
-import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.OutputOptions;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.cluster.EndpointOptions.Answer;
@@ -58,11 +57,11 @@ public final class EndpointHashCommand implements Callable<Integer> {
                                 EndpointHashCommand::json));
     }
 
-    private static List<Object> cells(Endpoint endpoint, HashKVResponse hash) {
+    private static List<Object> cells(String endpoint, HashKVResponse hash) {
         return List.of(endpoint, Integer.toUnsignedLong(hash.getHash()), hash.getHashRevision());
     }
 
-    private static Map<String, Object> json(Endpoint endpoint, HashKVResponse hash) {
+    private static Map<String, Object> json(String endpoint, HashKVResponse hash) {
         return AnswerFields.of(endpoint, "HashKV", AnswerFields.hash(hash));
     }
 }

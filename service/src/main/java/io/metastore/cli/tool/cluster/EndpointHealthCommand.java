@@ -129,7 +129,7 @@ public final class EndpointHealthCommand implements Callable<Integer> {
         List<Map<String, Object>> objects = new ArrayList<>();
         for (Answer<String> answer : answers) {
             Map<String, Object> fields = new LinkedHashMap<>();
-            fields.put("endpoint", answer.endpoint().toString());
+            fields.put("endpoint", answer.endpoint());
             fields.put("health", answer.answer().isPresent());
             fields.put("took", answer.answer().orElse(""));
             if (!answer.failure().isEmpty()) {

@@ -1,7 +1,6 @@
 package io.metastore.cli.tool.cluster;
 
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.OutputOptions;
@@ -21,13 +20,13 @@ final class EndpointOutput {
     /** Formats a response as a table row and as a JSON object. */
     static final class Layout<T> {
         private final String[] headings;
-        private final BiFunction<Endpoint, T, List<Object>> cells;
-        private final BiFunction<Endpoint, T, Map<String, Object>> json;
+        private final BiFunction<String, T, List<Object>> cells;
+        private final BiFunction<String, T, Map<String, Object>> json;
 
         Layout(
                 String[] headings,
-                BiFunction<Endpoint, T, List<Object>> cells,
-                BiFunction<Endpoint, T, Map<String, Object>> json) {
+                BiFunction<String, T, List<Object>> cells,
+                BiFunction<String, T, Map<String, Object>> json) {
             this.headings = headings;
             this.cells = cells;
             this.json = json;

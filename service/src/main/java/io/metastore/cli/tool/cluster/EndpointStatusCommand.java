@@ -4,7 +4,6 @@ import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.cli.tool.ByteSize;
-import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.OutputOptions;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.cluster.EndpointOptions.Answer;
@@ -72,11 +71,11 @@ public final class EndpointStatusCommand implements Callable<Integer> {
                                 EndpointStatusCommand::json));
     }
 
-    private static Map<String, Object> json(Endpoint endpoint, StatusResponse status) {
+    private static Map<String, Object> json(String endpoint, StatusResponse status) {
         return AnswerFields.of(endpoint, "Status", AnswerFields.status(status));
     }
 
-    private static List<Object> cells(Endpoint endpoint, StatusResponse status) {
+    private static List<Object> cells(String endpoint, StatusResponse status) {
         long size = status.getDbSize();
         long unused = size == 0 ? 0 : PERCENT - PERCENT * status.getDbSizeInUse() / size;
         List<Object> cells = new ArrayList<>();

@@ -5,6 +5,7 @@ import io.grpc.stub.AbstractStub;
 import io.metastore.app.config.GoDuration;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.nio.NioEventLoopGroup;
@@ -104,8 +105,20 @@ public final class ConnectionOptions {
         return options;
     }
 
-    /** The given endpoints, at least one. */
+    /** Whether {@code --endpoints} names none. */
+    public boolean hasNoEndpoints() {
+        return endpoints.isEmpty();
+    }
+
+    /**
+     * The given endpoints, at least one.
+     *
+     * @throws ToolUsageException if there is none
+     */
     public List<Endpoint> endpoints() {
+        if (hasNoEndpoints()) {
+            throw new ToolUsageException("--endpoints is empty; name at least one member");
+        }
         return endpoints.stream().map(endpoint -> endpoint.orWithTls(tls.areGiven())).toList();
     }
 

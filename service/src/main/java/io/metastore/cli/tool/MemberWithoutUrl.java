@@ -1,0 +1,36 @@
+package io.metastore.cli.tool;
+
+import io.metastore.api.etcdserverpb.Member;
+import java.util.List;
+
+/**
+ * A member that a command cannot contact, because the member list has no client URL for it.
+ *
+ * @param label its ID, and its name or peer URLs
+ */
+public record MemberWithoutUrl(String label) {
+    private static final String REASON =
+            "the member list has no client URL for it; it has never started, or no majority of"
+                    + " the members is running";
+
+    /** Those of the members that have no client URL. */
+    public static List<MemberWithoutUrl> among(List<Member> members) {
+        return members.stream()
+                .filter(member -> member.getClientURLsCount() == 0)
+                .map(MemberWithoutUrl::of)
+                .toList();
+    }
+
+    private static MemberWithoutUrl of(Member member) {
+        String name =
+                member.getName().isEmpty()
+                        ? String.join(",", member.getPeerURLsList())
+                        : member.getName();
+        return new MemberWithoutUrl("member %s (%s)".formatted(new MemberId(member.getID()), name));
+    }
+
+    /** The error for users. */
+    public String message() {
+        return "cannot reach %s: %s".formatted(label, REASON);
+    }
+}
