@@ -1,8 +1,10 @@
 package io.metastore;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -11,6 +13,7 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.metastore.connection.Drain;
 
 /** The structure of the service, as docs/ARCHITECTURE.md draws it. */
 @AnalyzeClasses(packages = "io.metastore", importOptions = DoNotIncludeTests.class)
@@ -82,7 +85,7 @@ final class ArchitectureTest {
                     .whereLayer("http")
                     .mayOnlyBeAccessedByLayers("app")
                     .whereLayer("connection")
-                    .mayOnlyBeAccessedByLayers("app", "grpc", "http")
+                    .mayOnlyBeAccessedByLayers("app", "grpc", "http", "rest")
                     .whereLayer("rest")
                     .mayOnlyBeAccessedByLayers("app", "cli", "console")
                     .whereLayer("console")
@@ -179,6 +182,14 @@ final class ArchitectureTest {
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage("io.quarkus..", "jakarta..", "io.vertx..", "io.grpc..");
+
+    @ArchTest
+    static final ArchRule no_writer_is_called_from_inside_a_write =
+            noClasses()
+                    .that()
+                    .doNotBelongToAnyOf(Drain.class)
+                    .should()
+                    .callMethodWhere(target(name("drainHandler")));
 
     @ArchTest
     static final ArchRule bbolt_knows_rows_and_pages_only =

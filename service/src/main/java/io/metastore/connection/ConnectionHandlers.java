@@ -1,9 +1,7 @@
 package io.metastore.connection;
 
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
@@ -18,16 +16,13 @@ import jakarta.inject.Singleton;
  * <ul>
  *   <li>All responses of one turn of the event loop are sent with one system call, and events of
  *       one stream share frames. The transport would flush after the headers, the message and the
- *       trailers of each call. The flushes are therefore delayed until the end of the turn.
+ *       trailers of each call. See {@link DeferredFlush}.
  *   <li>The failure of a stream does not affect others, see {@link StreamErrors}.
  *   <li>Lost clients are detected, see {@link SilenceGuard} and {@link TcpProbes}.
  * </ul>
  */
 @Singleton
 final class ConnectionHandlers {
-    /** After this many responses, the flush is no longer delayed, so that clients can continue. */
-    private static final int FLUSHES_MAX = 256;
-
     /** The payload of a ping; any eight bytes. */
     private static final byte[] PING = new byte[Long.BYTES];
 
@@ -63,12 +58,13 @@ final class ConnectionHandlers {
      * @return whether this is an HTTP/2 connection that had not been prepared yet
      */
     static boolean prepare(ChannelPipeline pipeline) {
-        ChannelHandlerContext http2 = pipeline.context(Http2ConnectionHandler.class);
-        if (http2 == null || pipeline.get(FlushConsolidationHandler.class) != null) {
+        Http2ConnectionHandler http2 = pipeline.get(Http2ConnectionHandler.class);
+        if (http2 == null || pipeline.get(DeferredFlush.class) != null) {
             return false;
         }
-        pipeline.addAfter(http2.name(), null, new FlushConsolidationHandler(FLUSHES_MAX, true));
-        pipeline.addBefore(http2.name(), null, StreamErrors.INSTANCE);
+        String transport = pipeline.context(http2).name();
+        pipeline.addAfter(transport, null, new DeferredFlush(http2));
+        pipeline.addBefore(transport, null, StreamErrors.INSTANCE);
         return true;
     }
 }

@@ -132,9 +132,12 @@ final class OutgoingConnection extends ChannelInboundHandlerAdapter {
         channel.close();
     }
 
+    /** Netty calls this from inside writes and flushes, so the next write is a task of its own. */
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        link.proceed();
+        if (channel.isWritable()) {
+            context.executor().execute(link::proceed);
+        }
     }
 
     @Override

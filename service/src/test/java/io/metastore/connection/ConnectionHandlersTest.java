@@ -10,7 +10,6 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
-import io.netty.handler.flush.FlushConsolidationHandler;
 import java.io.IOException;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
@@ -58,7 +57,7 @@ final class ConnectionHandlersTest {
         assertThat(
                         StreamSupport.stream(channel.pipeline().spliterator(), false)
                                 .map(entry -> entry.getValue().getClass())
-                                .filter(FlushConsolidationHandler.class::equals))
+                                .filter(DeferredFlush.class::equals))
                 .hasSize(1);
     }
 
@@ -80,6 +79,6 @@ final class ConnectionHandlersTest {
     void a_connection_without_streams_is_left_alone() {
         var plain = new EmbeddedChannel(new CountedFlushes());
         ConnectionHandlers.prepare(plain.pipeline());
-        assertThat(plain.pipeline().get(FlushConsolidationHandler.class)).isNull();
+        assertThat(plain.pipeline().get(DeferredFlush.class)).isNull();
     }
 }

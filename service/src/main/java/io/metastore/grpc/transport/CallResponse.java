@@ -125,7 +125,7 @@ final class CallResponse {
      */
     private void releaseAfterWrites(ByteBuf bytes) {
         connection
-                .channelHandlerContext()
+                .channel()
                 .writeAndFlush(Unpooled.EMPTY_BUFFER)
                 .addListener(written -> bytes.release());
     }

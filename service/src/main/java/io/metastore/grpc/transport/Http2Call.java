@@ -10,6 +10,7 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.metastore.connection.Drain;
 import io.metastore.connection.guard.FailedRequests;
 import io.metastore.connection.turn.MessageWork;
 import io.vertx.core.http.HttpServerRequest;
@@ -51,7 +52,9 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
 
     void start(Metadata headers) {
         request.response().closeHandler(closed -> cancel());
-        request.response().drainHandler(drained -> tell(Listener::onReady));
+        if (!getMethodDescriptor().getType().serverSendsOneMessage()) {
+            Drain.whenever(request.response(), () -> tell(Listener::onReady));
+        }
         guarded(() -> listener = method.getServerCallHandler().startCall(this, headers));
         if (request.response().closed()) {
             cancel();

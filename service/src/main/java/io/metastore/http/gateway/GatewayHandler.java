@@ -3,6 +3,7 @@ package io.metastore.http.gateway;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Status;
+import io.metastore.connection.Drain;
 import io.metastore.connection.memory.BodyMemory;
 import io.metastore.connection.turn.MessageWork;
 import io.vertx.core.Context;
@@ -69,7 +70,7 @@ public final class GatewayHandler implements Handler<RoutingContext> {
                         : new UnaryOutput(request, memory, work);
         BodyFlow body = new BodyFlow(request, work);
         GatewayCall<Q, S> call = new GatewayCall<>(method, setting(routing, output), body::resume);
-        response.drainHandler(drained -> call.drained());
+        Drain.whenever(response, call::drained);
         response.closeHandler(closed -> call.cancel());
         request.exceptionHandler(broken -> call.cancel());
         GatewayTimeout.apply(request, routing.vertx(), call);

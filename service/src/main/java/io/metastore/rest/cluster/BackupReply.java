@@ -2,6 +2,7 @@ package io.metastore.rest.cluster;
 
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
+import io.metastore.connection.Drain;
 import io.metastore.node.access.Caller;
 import io.metastore.node.maintenance.BackupService;
 import io.metastore.node.maintenance.BackupStream;
@@ -59,10 +60,9 @@ public final class BackupReply implements Reply {
             return;
         }
         backup = opened;
-        begin(exchange)
-                .setChunked(true)
-                .closeHandler(closed -> opened.close())
-                .drainHandler(drained -> pump(exchange));
+        HttpServerResponse response = begin(exchange).setChunked(true);
+        response.closeHandler(closed -> opened.close());
+        Drain.whenever(response, () -> pump(exchange));
     }
 
     private static HttpServerResponse begin(Exchange exchange) {

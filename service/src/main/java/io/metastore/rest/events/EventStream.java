@@ -2,6 +2,7 @@ package io.metastore.rest.events;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.connection.Drain;
 import io.metastore.node.access.WatchAccess;
 import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.exchange.Failed;
@@ -57,10 +58,8 @@ final class EventStream implements WatchSink {
      */
     static void open(Source source, Exchange exchange, EventOptions options, Runnable onEnd) {
         EventStream events = new EventStream(source, exchange, options, onEnd);
-        exchange.request()
-                .response()
-                .closeHandler(closed -> events.end())
-                .drainHandler(drained -> events.stream.onReady());
+        exchange.request().response().closeHandler(closed -> events.end());
+        Drain.whenever(exchange.request().response(), events.stream::onReady);
         WatchAccess.create(events.stream, options.watch(), options.caller())
                 .thenRun(() -> events.created(source.limits()));
     }

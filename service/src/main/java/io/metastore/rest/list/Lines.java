@@ -1,5 +1,6 @@
 package io.metastore.rest.list;
 
+import io.metastore.connection.Drain;
 import io.metastore.node.access.Caller;
 import io.metastore.node.browse.Level;
 import io.metastore.node.browse.LevelEntry;
@@ -66,7 +67,7 @@ final class Lines implements Reply {
         if (page.next() == null) {
             response.end(end(page));
         } else if (response.writeQueueFull()) {
-            response.drainHandler(drained -> next(exchange, page));
+            Drain.once(response, () -> next(exchange, page));
         } else {
             next(exchange, page);
         }
@@ -76,7 +77,6 @@ final class Lines implements Reply {
         if (page.next() == null || !exchange.isOpen()) {
             return;
         }
-        exchange.request().response().drainHandler(null);
         reader.read(request.at(new Position(first.revision(), page.next())), caller)
                 .whenComplete((read, failure) -> read(exchange, read, failure));
     }
