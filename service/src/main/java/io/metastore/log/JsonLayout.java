@@ -1,8 +1,6 @@
 package io.metastore.log;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 import java.util.Iterator;
@@ -38,10 +36,8 @@ final class JsonLayout extends Layout {
             fields(json, line.details());
         }
         if (isTraced(record)) {
-            StringWriter trace = new StringWriter();
-            record.getThrown().printStackTrace(new PrintWriter(trace));
-            field(json, "error", String.valueOf(record.getThrown()));
-            field(json, "stacktrace", trace.toString());
+            field(json, "error", Redaction.of(record.getThrown()).toString());
+            field(json, "stacktrace", trace(record));
         }
         return json.append("}\n").toString();
     }

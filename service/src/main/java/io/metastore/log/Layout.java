@@ -1,5 +1,7 @@
 package io.metastore.log;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -11,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 /** The common part of both layouts. */
 abstract class Layout extends ExtFormatter {
     private static final String OWN = "io.metastore.";
+
+    /** Its message has the URL of the request, with the query. */
+    private static final String FAILED_REQUESTS =
+            "io.quarkus.vertx.http.runtime.QuarkusErrorHandler";
 
     private final boolean debug;
 
@@ -68,9 +74,25 @@ abstract class Layout extends ExtFormatter {
      * exception.
      */
     String message(ExtLogRecord record) {
-        LogLine line = line(record);
-        String message = line == null ? formatMessage(record) : line.message();
+        String message = sentence(record);
         Throwable failure = record.getThrown();
-        return failure == null || isTraced(record) ? message : message + ": " + failure;
+        return failure == null || isTraced(record)
+                ? message
+                : message + ": " + Redaction.of(failure);
+    }
+
+    private String sentence(ExtLogRecord record) {
+        if (FAILED_REQUESTS.equals(record.getLoggerName())) {
+            return "an HTTP request failed";
+        }
+        LogLine line = line(record);
+        return line == null ? formatMessage(record) : line.message();
+    }
+
+    /** Returns the stack trace of a record that has an exception. */
+    static String trace(ExtLogRecord record) {
+        StringWriter trace = new StringWriter();
+        Redaction.of(record.getThrown()).printStackTrace(new PrintWriter(trace));
+        return trace.toString();
     }
 }

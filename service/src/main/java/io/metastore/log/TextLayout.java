@@ -1,7 +1,5 @@
 package io.metastore.log;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.jboss.logmanager.ExtLogRecord;
@@ -33,9 +31,7 @@ final class TextLayout extends Layout {
         }
         text.append('\n');
         if (isTraced(record)) {
-            StringWriter trace = new StringWriter();
-            record.getThrown().printStackTrace(new PrintWriter(trace));
-            text.append(trace);
+            text.append(trace(record));
         }
         return text.toString();
     }

@@ -44,7 +44,8 @@ final class FrameReader extends ByteToMessageDecoder {
         }
         int length = in.getInt(in.readerIndex());
         if (length < Frame.CHECKSUM_BYTES + Frame.TYPE_AND_ID_BYTES || length > bytesMax) {
-            throw corrupt(in, "a frame of " + length + " bytes");
+            // From another protocol, the length would be four bytes of a request.
+            throw corrupt(in, "a frame that is too large, or another protocol");
         }
         if (in.readableBytes() - Frame.LENGTH_BYTES < length) {
             return;

@@ -1,5 +1,6 @@
 package io.metastore.peer;
 
+import io.metastore.tls.HandshakeFailures;
 import java.io.IOException;
 
 /** The other end was reached but refuses the connection, or is not the one that was expected. */
@@ -11,6 +12,6 @@ final class HandshakeException extends IOException {
     }
 
     HandshakeException(Throwable cause) {
-        super(cause.getMessage(), cause);
+        super(HandshakeFailures.reason(cause), cause);
     }
 }

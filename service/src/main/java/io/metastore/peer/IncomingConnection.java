@@ -4,6 +4,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.rpc.Status;
+import io.metastore.log.Redaction;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -97,7 +98,7 @@ final class IncomingConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debugf("closing %s: %s", channel.remoteAddress(), cause);
+        LOG.debugf("closing %s: %s", channel.remoteAddress(), Redaction.of(cause));
         channel.close();
     }
 

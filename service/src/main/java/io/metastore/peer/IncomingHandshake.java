@@ -3,6 +3,7 @@ package io.metastore.peer;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Struct;
 import com.google.rpc.Status;
+import io.metastore.log.Redaction;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -127,7 +128,7 @@ final class IncomingHandshake extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debugf("closing %s: %s", context.channel().remoteAddress(), cause);
+        LOG.debugf("closing %s: %s", context.channel().remoteAddress(), Redaction.of(cause));
         context.close();
     }
 }

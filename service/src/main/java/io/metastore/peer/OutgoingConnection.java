@@ -2,6 +2,7 @@ package io.metastore.peer;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.Status;
+import io.metastore.log.Redaction;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -142,7 +143,7 @@ final class OutgoingConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        close(cause.toString());
+        close(Redaction.of(cause).toString());
     }
 
     @Override

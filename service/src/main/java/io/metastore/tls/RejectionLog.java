@@ -35,8 +35,8 @@ public final class RejectionLog {
         if (!(failure instanceof ClosedChannelException)
                 && now - told >= PAUSE_NANOS
                 && toldNanos.compareAndSet(told, now)) {
-            LogLine.warn("rejected connection from %s: %s".formatted(client, failure.getMessage()))
-                    .to(LOG);
+            String reason = HandshakeFailures.reason(failure);
+            LogLine.warn("rejected connection from %s: %s".formatted(client, reason)).to(LOG);
         }
     }
 }

@@ -1,13 +1,18 @@
 package io.metastore.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.quarkus.vertx.http.runtime.QuarkusErrorHandler;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import org.jboss.logmanager.ExtLogRecord;
 import org.jboss.logmanager.Level;
 import org.junit.jupiter.api.Test;
@@ -91,5 +96,39 @@ final class LayoutTest {
                 .containsEntry("io.netty.channel.AbstractChannelHandlerContext", Level.ERROR);
         assertThat(Levels.isError("Fail to add a replicator, peer=x.")).isFalse();
         assertThat(Levels.isError("Node x initLogStorage failed.")).isTrue();
+    }
+
+    @Test
+    void what_a_decoder_quotes_is_in_no_layout_at_any_level() {
+        Throwable query =
+                catchThrowable(() -> new QueryStringDecoder("/?password=%zzhunter2").parameters());
+        Throwable json = catchThrowable(() -> new ObjectMapper().readTree("hunter2"));
+        Throwable version = catchThrowable(() -> HttpVersion.valueOf("hunter2"));
+        var own = new IllegalStateException("why");
+        own.addSuppressed(json);
+
+        for (Throwable failure : List.of(new CompletionException(query), version, own)) {
+            for (Level level : List.of(Level.WARN, Level.ERROR)) {
+                ExtLogRecord record = record(level, "io.vertx.ext.web.RoutingContext", "failed");
+                record.setThrown(failure);
+                for (Layout layout : List.of(new TextLayout(false), new JsonLayout(true))) {
+                    assertThat(layout.format(record))
+                            .contains(failure.getClass().getName())
+                            .doesNotContainIgnoringCase("hunter2");
+                }
+            }
+        }
+    }
+
+    @Test
+    void the_platform_does_not_quote_the_url_of_a_failed_request() {
+        ExtLogRecord record =
+                record(
+                        Level.ERROR,
+                        QuarkusErrorHandler.class.getName(),
+                        "HTTP Request to /kv/a?token=hunter2 failed, error id: 1");
+
+        assertThat(new TextLayout(false).format(record))
+                .endsWith("QuarkusErrorHandler: an HTTP request failed\n");
     }
 }
