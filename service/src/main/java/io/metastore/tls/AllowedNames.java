@@ -1,10 +1,7 @@
 package io.metastore.tls;
 
-import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.util.List;
 import java.util.Set;
-import org.bouncycastle.asn1.x509.KeyPurposeId;
 
 /**
  * The names of which a certificate must have one. Without any, all are allowed.
@@ -35,30 +32,9 @@ public record AllowedNames(Set<String> commonNames, Set<String> hostNames, boole
 
     boolean allow(X509Certificate certificate) {
         if (areAll()) {
-            return !serversOnly || isForServers(certificate);
+            return !serversOnly || Purpose.SERVER.isAllowedBy(certificate);
         }
         return commonNames.contains(CertificateNames.commonName(certificate))
                 || hostNames.stream().anyMatch(host -> CertificateNames.isFor(certificate, host));
-    }
-
-    /** A certificate that names no purpose is for all. */
-    private static boolean isForServers(X509Certificate certificate) {
-        try {
-            List<String> purposes = certificate.getExtendedKeyUsage();
-            return purposes == null || purposes.stream().anyMatch(ServerPurposes.IDS::contains);
-        } catch (CertificateParsingException malformed) {
-            return false;
-        }
-    }
-
-    /**
-     * Loaded when the first certificate is checked: the library is large, and many members have
-     * none.
-     */
-    private static final class ServerPurposes {
-        private static final Set<String> IDS =
-                Set.of(
-                        KeyPurposeId.id_kp_serverAuth.getId(),
-                        KeyPurposeId.anyExtendedKeyUsage.getId());
     }
 }

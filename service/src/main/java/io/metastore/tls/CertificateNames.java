@@ -87,6 +87,14 @@ public final class CertificateNames {
                 .toList();
     }
 
+    /** The host names that the certificate was issued for. */
+    static List<String> hostNames(X509Certificate certificate) {
+        return alternativeNames(certificate).stream()
+                .filter(name -> name.get(0).equals(DNS_NAME))
+                .map(name -> (String) name.get(1))
+                .toList();
+    }
+
     private static Collection<List<?>> alternativeNames(X509Certificate certificate) {
         try {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();

@@ -31,8 +31,7 @@ record CertificateVersion(SslContext server, SslContext client, Instant start, I
         try {
             return new CertificateVersion(
                     ServerContext.of(server, trust, settings),
-                    restricted(ClientContext.builder(client, trust, settings.trust()), settings)
-                            .build(),
+                    restricted(ClientContext.builder(client, trust), settings).build(),
                     Stream.of(server.start(), client.start())
                             .max(Comparator.naturalOrder())
                             .orElseThrow(),

@@ -29,17 +29,12 @@ public final class ClientContext {
         FileContents contents = FileContents.read(files);
         return builder(
                 identity.map(own -> Identity.of(own, contents)).orElse(null),
-                PeerTrust.of(trust, contents),
-                trust);
+                PeerTrust.of(trust, contents));
     }
 
-    static SslContextBuilder builder(
-            @Nullable Identity identity, PeerTrust trust, TrustSettings settings) {
+    static SslContextBuilder builder(@Nullable Identity identity, PeerTrust trust) {
         SslContextBuilder builder =
-                SslContextBuilder.forClient()
-                        .sslProvider(SslProvider.JDK)
-                        .trustManager(trust)
-                        .endpointIdentificationAlgorithm(settings.anyServer() ? "" : "HTTPS");
+                SslContextBuilder.forClient().sslProvider(SslProvider.JDK).trustManager(trust);
         return identity == null ? builder : builder.keyManager(identity.keyManager());
     }
 }

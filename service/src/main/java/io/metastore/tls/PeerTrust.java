@@ -1,33 +1,27 @@
 package io.metastore.tls;
 
-import java.io.IOException;
 import java.net.Socket;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies the certificates of the other side: issued by a trusted authority, not revoked, and with
- * an allowed name. Any thread.
+ * Verifies the certificates of the other side: issued by a trusted authority for this side of a
+ * connection, not revoked, and with an allowed name. Any thread.
  */
 final class PeerTrust extends X509ExtendedTrustManager {
-    private final X509ExtendedTrustManager authorities;
+    private final Authorities authorities;
     private final List<X509CRL> revocations;
     private final AllowedNames names;
     private final boolean anyServer;
 
-    private PeerTrust(
-            X509ExtendedTrustManager authorities,
-            List<X509CRL> revocations,
-            TrustSettings settings) {
+    private PeerTrust(Authorities authorities, List<X509CRL> revocations, TrustSettings settings) {
         this.authorities = authorities;
         this.revocations = List.copyOf(revocations);
         this.names = settings.names();
@@ -35,38 +29,21 @@ final class PeerTrust extends X509ExtendedTrustManager {
     }
 
     static PeerTrust of(TrustSettings settings, FileContents contents) {
-        Optional<List<X509Certificate>> trusted =
+        Authorities authorities =
                 settings.authorities()
-                        .map(file -> PemFile.parse(file, contents.of(file)).certificates());
+                        .map(file -> PemFile.parse(file, contents.of(file)).certificates())
+                        .map(Authorities::new)
+                        .orElseGet(Authorities::ofSystem);
         List<X509CRL> revocations =
                 settings.revocations()
                         .map(file -> PemFile.revocations(file, contents.of(file)))
                         .orElse(List.of());
-        try {
-            return new PeerTrust(authorities(trusted.orElse(null)), revocations, settings);
-        } catch (GeneralSecurityException | IOException e) {
-            throw new UnusableCertificateException(
-                    "the certificates of trusted authorities cannot be used: " + e.getMessage(), e);
-        }
+        return new PeerTrust(authorities, revocations, settings);
     }
 
-    /** Java's own verification, with the given authorities or with those of the system. */
-    private static X509ExtendedTrustManager authorities(@Nullable List<X509Certificate> trusted)
-            throws GeneralSecurityException, IOException {
-        KeyStore store = null;
-        if (trusted != null) {
-            store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (int i = 0; i < trusted.size(); i++) {
-                store.setCertificateEntry(Integer.toString(i), trusted.get(i));
-            }
-        }
-        var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(store);
-        return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
-    }
-
-    private void check(X509Certificate[] chain) throws CertificateException {
+    private void check(X509Certificate[] chain, Purpose purpose) throws CertificateException {
+        authorities.verify(List.of(chain));
+        purpose.require(chain[0]);
         for (X509Certificate certificate : chain) {
             if (revocations.stream().anyMatch(list -> list.isRevoked(certificate))) {
                 throw new CertificateException(
@@ -87,26 +64,27 @@ final class PeerTrust extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
             throws CertificateException {
-        authorities.checkClientTrusted(chain, type, engine);
-        check(chain);
+        check(chain, Purpose.CLIENT);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
             throws CertificateException {
-        if (!anyServer) {
-            authorities.checkServerTrusted(chain, type, engine);
-            check(chain);
-        }
+        checkServer(chain, engine.getHandshakeSession());
     }
 
     /** For Java's own HTTP client. */
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
             throws CertificateException {
+        checkServer(chain, ((SSLSocket) socket).getHandshakeSession());
+    }
+
+    private void checkServer(X509Certificate[] chain, SSLSession session)
+            throws CertificateException {
         if (!anyServer) {
-            authorities.checkServerTrusted(chain, type, socket);
-            check(chain);
+            check(chain, Purpose.SERVER);
+            ServerName.verify(chain[0], Objects.requireNonNullElse(session.getPeerHost(), ""));
         }
     }
 
@@ -131,6 +109,6 @@ final class PeerTrust extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return authorities.getAcceptedIssuers();
+        return authorities.certificates().toArray(X509Certificate[]::new);
     }
 }

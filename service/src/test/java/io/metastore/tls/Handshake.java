@@ -33,6 +33,10 @@ public final class Handshake {
         // With TLS 1.3, the client believes it is connected before the server has verified it.
         for (var side : List.of(serverHandler.handshakeFuture(), clientHandler.handshakeFuture())) {
             if (side.cause() instanceof Exception refused) {
+                Throwable ofClient = clientHandler.handshakeFuture().cause();
+                if (ofClient != null && ofClient != refused) {
+                    refused.addSuppressed(ofClient);
+                }
                 throw refused;
             }
         }

@@ -61,9 +61,8 @@ final class KeyFormatsTest {
                 new Certificates("clients", settings, java.time.Clock.systemUTC())) {
             var client =
                     ClientContext.builder(Optional.empty(), TrustSettings.in(certificate))
-                            .endpointIdentificationAlgorithm("")
                             .build()
-                            .newEngine(io.netty.buffer.ByteBufAllocator.DEFAULT);
+                            .newEngine(io.netty.buffer.ByteBufAllocator.DEFAULT, "server", 2379);
             assertThat(Handshake.between(client, certificates.serverEngine()).isValid()).isTrue();
         }
     }

@@ -1,0 +1,116 @@
+package io.metastore.tls;
+
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertPathBuilder;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertStore;
+import java.security.cert.CertificateException;
+import java.security.cert.CollectionCertStoreParameters;
+import java.security.cert.PKIXBuilderParameters;
+import java.security.cert.TrustAnchor;
+import java.security.cert.X509CertSelector;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+
+/**
+ * The trusted authorities. Verifies chains with Java's implementation of RFC 5280, but without the
+ * rules that Java adds for TLS and Go does not have, so that the certificates of etcd work: the key
+ * usage and the Netscape type of the other side's own certificate do not matter. Any thread.
+ */
+final class Authorities {
+    private static final int SIGNS_CERTIFICATES = 5;
+    private static final int VERSION_WITH_EXTENSIONS = 3;
+
+    private final List<X509Certificate> trusted;
+
+    /**
+     * Only names and keys. With a certificate, Java would also compare its serial number and key
+     * identifier, which may change when an authority is renewed.
+     */
+    private final Set<TrustAnchor> issuers;
+
+    Authorities(List<X509Certificate> trusted) {
+        this.trusted = List.copyOf(trusted);
+        this.issuers =
+                trusted.stream()
+                        .filter(Authorities::mayIssue)
+                        .map(Authorities::anchor)
+                        .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Those that Java trusts by default. */
+    static Authorities ofSystem() {
+        try {
+            var factory =
+                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init((KeyStore) null);
+            var system = (X509TrustManager) factory.getTrustManagers()[0];
+            return new Authorities(List.of(system.getAcceptedIssuers()));
+        } catch (GeneralSecurityException e) {
+            throw new UnusableCertificateException(
+                    "the certificates of trusted authorities cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    private static boolean mayIssue(X509Certificate certificate) {
+        boolean[] usage = certificate.getKeyUsage();
+        return certificate.getVersion() < VERSION_WITH_EXTENSIONS
+                || (certificate.getBasicConstraints() >= 0
+                        && (usage == null || usage[SIGNS_CERTIFICATES]));
+    }
+
+    private static TrustAnchor anchor(X509Certificate authority) {
+        return new TrustAnchor(authority.getSubjectX500Principal(), authority.getPublicKey(), null);
+    }
+
+    List<X509Certificate> certificates() {
+        return trusted;
+    }
+
+    /**
+     * Verifies that the first certificate is valid, and that it is trusted itself or that the
+     * others lead from it to an authority.
+     */
+    void verify(List<X509Certificate> chain) throws CertificateException {
+        chain.get(0).checkValidity();
+        if (trusted.contains(chain.get(0))) {
+            return;
+        }
+        if (issuers.isEmpty()) {
+            throw new CertificateException(
+                    "unable to find valid certification path: no trusted certificate is that of"
+                            + " an authority");
+        }
+        try {
+            CertPathBuilder.getInstance("PKIX").build(search(chain));
+        } catch (CertPathBuilderException noPath) {
+            // The search does not say that it has left out an expired certificate.
+            for (X509Certificate certificate : chain) {
+                certificate.checkValidity();
+            }
+            throw new CertificateException(
+                    "PKIX path building failed: " + noPath.getMessage(), noPath);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has PKIX", e);
+        }
+    }
+
+    private PKIXBuilderParameters search(List<X509Certificate> chain)
+            throws GeneralSecurityException {
+        var first = new X509CertSelector();
+        first.setCertificate(chain.get(0));
+        var search = new PKIXBuilderParameters(issuers, first);
+        search.addCertStore(
+                CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
+        search.setMaxPathLength(chain.size());
+        search.setPolicyQualifiersRejected(false);
+        // PeerTrust has the revocation lists.
+        search.setRevocationEnabled(false);
+        return search;
+    }
+}
