@@ -3,10 +3,12 @@ package io.metastore.migration;
 import io.metastore.backup.LoadProgress;
 import io.metastore.etcdwal.WalListener;
 import io.metastore.etcdwal.format.WalEntry;
+import io.metastore.etcdwal.format.WalSnapshot;
 import io.metastore.etcdwal.format.WalState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Passes on the log entries that are newer than the database, in order and each once. A later
@@ -22,6 +24,9 @@ final class LogTail implements WalListener {
     private long next;
     private long term;
 
+    /** The last entry that was skipped, because the state has reached its index. */
+    private WalEntry skipped = WalEntry.getDefaultInstance();
+
     /**
      * @param applied the applied index of the database
      * @param committed receives each newer entry
@@ -34,11 +39,10 @@ final class LogTail implements WalListener {
 
     @Override
     public void entry(WalEntry entry) {
+        discardFrom(entry.getIndex());
         if (entry.getIndex() < next) {
+            skipped = entry;
             return;
-        }
-        while (!waiting.isEmpty() && waiting.getLast().getIndex() >= entry.getIndex()) {
-            waiting.removeLast();
         }
         long expected = next + waiting.size();
         if (entry.getIndex() != expected) {
@@ -48,6 +52,23 @@ final class LogTail implements WalListener {
                             .formatted(entry.getIndex(), expected));
         }
         waiting.addLast(entry);
+    }
+
+    /**
+     * A snapshot is committed. If the log has an entry of another term at its index, that entry and
+     * those after it are from a leader that lost. No later record needs to replace them.
+     */
+    @Override
+    public void snapshot(WalSnapshot snapshot) {
+        boolean contradicted =
+                Stream.concat(Stream.of(skipped), waiting.stream())
+                        .anyMatch(
+                                entry ->
+                                        entry.getIndex() == snapshot.getIndex()
+                                                && entry.getTerm() != snapshot.getTerm());
+        if (contradicted) {
+            discardFrom(snapshot.getIndex());
+        }
     }
 
     @Override
@@ -77,6 +98,12 @@ final class LogTail implements WalListener {
     /** The term of that entry; 0 if there was none. */
     long term() {
         return term;
+    }
+
+    private void discardFrom(long index) {
+        while (!waiting.isEmpty() && waiting.getLast().getIndex() >= index) {
+            waiting.removeLast();
+        }
     }
 
     private void take() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.backup.LoadProgress;
 import io.metastore.etcdwal.format.WalEntry;
+import io.metastore.etcdwal.format.WalSnapshot;
 import io.metastore.etcdwal.format.WalState;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,10 @@ class LogTailTest {
 
     private void commit(long index) {
         tail.state(WalState.newBuilder().setCommit(index).build());
+    }
+
+    private void snapshot(long term, long index) {
+        tail.snapshot(WalSnapshot.newBuilder().setIndex(index).setTerm(term).build());
     }
 
     @Test
@@ -54,5 +59,42 @@ class LogTailTest {
         assertThatThrownBy(() -> entries(1, 12, 12))
                 .isInstanceOf(MigrationException.class)
                 .hasMessageContaining("entry 12, but entry 11 is missing");
+    }
+
+    @Test
+    void an_entry_that_the_database_has_replaces_later_ones_too() {
+        entries(1, 9, 12);
+        entries(2, 9, 10);
+        commit(10);
+        tail.end();
+        assertThat(told).isEmpty();
+    }
+
+    @Test
+    void a_snapshot_of_another_leader_replaces_the_entries_after_it() {
+        entries(1, 8, 13);
+        snapshot(2, 10);
+        commit(10);
+        tail.end();
+        assertThat(told).isEmpty();
+    }
+
+    @Test
+    void a_snapshot_that_was_not_installed_shows_which_entries_are_discarded() {
+        entries(1, 8, 14);
+        snapshot(2, 12);
+        tail.end();
+        assertThat(told).containsExactly("11/1");
+    }
+
+    @Test
+    void the_snapshots_of_the_member_itself_replace_nothing() {
+        entries(1, 8, 9);
+        entries(2, 10, 13);
+        snapshot(1, 9);
+        snapshot(2, 10);
+        snapshot(2, 12);
+        tail.end();
+        assertThat(told).containsExactly("11/2", "12/2", "13/2");
     }
 }
