@@ -39,7 +39,8 @@ func TestSnapshotRestoredIntoEtcd(t *testing.T) {
 	etcdctl(t, "snapshot", "save", file)
 	status := snapshotStatus(t, file)
 	require.Equal(t, last, status.Revision)
-	require.Equal(t, "3.7.0", status.Version)
+	// etcd writes its own version; MetaStore the oldest that has the same schema.
+	require.Contains(t, []string{"3.6.0", "3.7.0"}, status.Version)
 
 	restored := newClientOf(t, startRestored(t, file))
 	for revision := first; revision <= last; revision++ {

@@ -18,7 +18,6 @@ final class Buckets {
     /** The auth buckets. An engine stores their rows unchanged. */
     static final List<String> AUTH = List.of("auth", "authRoles", "authUsers");
 
-    static final String CLUSTER_VERSION = "clusterVersion";
     static final String CONF_STATE = "confState";
     static final String CONSISTENT_INDEX = "consistent_index";
     static final String FINISHED_COMPACT = "finishedCompactRev";

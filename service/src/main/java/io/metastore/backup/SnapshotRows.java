@@ -1,7 +1,6 @@
 package io.metastore.backup;
 
 import io.metastore.alarm.AlarmStore;
-import io.metastore.api.EtcdVersion;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.backup.format.StoredLease;
@@ -26,6 +25,12 @@ final class SnapshotRows implements BoltSource {
     private static final byte[] NONE = {};
     private static final int ROWS_BETWEEN_CHECKS = 1024;
 
+    /**
+     * The oldest schema that has these rows. etcd 3.6 rejects a newer one, 3.7 upgrades this one,
+     * and versions before 3.6 do not read it.
+     */
+    private static final String SCHEMA = "3.6.0";
+
     private final Snapshot snapshot;
 
     SnapshotRows(Snapshot snapshot) {
@@ -38,8 +43,8 @@ final class SnapshotRows implements BoltSource {
         for (String bucket : Buckets.AUTH) {
             writeAuth(rows, bucket);
         }
+        // Without a version of the cluster, the etcd that starts on this file chooses its own.
         rows.bucket(Buckets.text(Buckets.CLUSTER));
-        rows.row(Buckets.text(Buckets.CLUSTER_VERSION), version());
         writeHistory(rows);
         writeLeases(rows);
         writeMembers(rows);
@@ -128,7 +133,7 @@ final class SnapshotRows implements BoltSource {
         CompactionState compaction = CompactionState.of(snapshot);
         writeCompaction(rows, Buckets.FINISHED_COMPACT, compaction.finished());
         writeCompaction(rows, Buckets.SCHEDULED_COMPACT, compaction.scheduled());
-        rows.row(Buckets.text(Buckets.STORAGE_VERSION), version());
+        rows.row(Buckets.text(Buckets.STORAGE_VERSION), Buckets.text(SCHEMA));
         if (snapshot.appliedTerm() > 0) {
             rows.row(Buckets.text(Buckets.TERM), Buckets.number(snapshot.appliedTerm()));
         }
@@ -139,9 +144,5 @@ final class SnapshotRows implements BoltSource {
         if (revision >= 0) {
             rows.row(Buckets.text(name), Buckets.revision(revision));
         }
-    }
-
-    private static byte[] version() {
-        return Buckets.text(EtcdVersion.CLUSTER);
     }
 }

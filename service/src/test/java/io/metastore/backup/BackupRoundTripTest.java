@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.metastore.alarm.AlarmStore;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.bbolt.BoltReader;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
@@ -120,6 +121,18 @@ final class BackupRoundTripTest {
         assertThat(new MvccStore(loaded).revision()).isEqualTo(1);
         assertThat(CompactionState.of(loaded)).isEqualTo(CompactionState.NEVER);
         assertThat(status(file)).matches(s -> s.revision() == 0 && s.totalKeys() == 0);
+    }
+
+    /** etcd does not start with a schema or a cluster version that is newer than itself. */
+    @Test
+    void no_version_in_the_file_keeps_an_older_etcd_from_starting() {
+        Path file = directory.resolve("file");
+        States.back(States.random(1), file);
+
+        assertThat(status(file).storageVersion()).isEqualTo("3.6.0");
+        try (BoltReader database = BoltReader.open(file)) {
+            assertThat(database.bucket(Buckets.CLUSTER).rows().next()).isFalse();
+        }
     }
 
     @Test
