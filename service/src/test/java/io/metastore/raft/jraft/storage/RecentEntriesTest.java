@@ -101,16 +101,15 @@ final class RecentEntriesTest {
     }
 
     @Test
-    void a_reset_keeps_only_the_entry_at_the_new_start() {
+    void a_reset_keeps_no_entry() {
         append(1, 6, 1);
 
         log.reset(6);
 
         assertThat(log.getEntry(5)).isNull();
-        assertSame(entry(6, 1), log.getEntry(6));
-        log.reset(9);
         assertThat(log.getEntry(6)).isNull();
-        assertThat(log.getEntry(9).getId().getTerm()).isZero();
+        assertThat(log.reset(9)).isTrue();
+        assertThat(log.getFirstLogIndex()).isEqualTo(9);
     }
 
     private void append(long first, long last, long term) {
