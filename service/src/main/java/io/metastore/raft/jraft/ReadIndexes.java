@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusConfig;
+import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.jraft.network.PeerCalls;
 import io.metastore.raft.jraft.network.PeerIds;
 import io.metastore.raft.jraft.network.PeerRequests;
@@ -24,14 +25,17 @@ final class ReadIndexes {
 
     private final ConsensusConfig config;
     private final NodeImpl node;
+    private final StateMachineDriver driver;
     private final AppliedIndex applied;
     private final PeerCalls peerCalls;
     private final ReadIndexBatcher batcher;
 
-    ReadIndexes(ConsensusConfig config, NodeImpl node, AppliedIndex applied, PeerCalls peerCalls) {
+    ReadIndexes(
+            ConsensusConfig config, NodeImpl node, StateMachineDriver driver, PeerCalls peerCalls) {
         this.config = config;
         this.node = node;
-        this.applied = applied;
+        this.driver = driver;
+        this.applied = driver.appliedIndex();
         this.peerCalls = peerCalls;
         this.batcher =
                 new ReadIndexBatcher(
@@ -60,6 +64,12 @@ final class ReadIndexes {
     }
 
     private CompletionStage<Long> request() {
+        if (config.forceNewCluster() && !driver.hasLed()) {
+            // The library gives an only voter its commit index unchecked. For one that started with
+            // others, that is the index of its last snapshot until it commits an entry.
+            return CompletableFuture.failedStage(
+                    new NotLeaderException("no read index: the new cluster has committed nothing"));
+        }
         PeerId leader = node.getLeaderId();
         if (leader == null || leader.isEmpty() || node.isLeader(false)) {
             return requestFromLibrary();

@@ -94,7 +94,7 @@ final class RunningNode implements AutoCloseable {
                 FirstElection.isCalledBy(config, voteFile.getTerm())
                         ? () -> callFirstElection(config)
                         : () -> {};
-        this.readIndexes = new ReadIndexes(config, node, driver.appliedIndex(), network.calls());
+        this.readIndexes = new ReadIndexes(config, node, driver, network.calls());
         new RaftHandlers(
                         node,
                         voteFile::getTerm,

@@ -38,6 +38,7 @@ final class StateMachineDriver extends StateMachineAdapter {
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final AppliedIndex appliedIndex = new AppliedIndex();
     private volatile long leadingTerm;
+    private volatile boolean hasLed;
     private volatile boolean opened;
 
     /**
@@ -67,6 +68,11 @@ final class StateMachineDriver extends StateMachineAdapter {
     /** Whether this member leads and has applied an entry of its own term. */
     boolean leads() {
         return leadingTerm != 0;
+    }
+
+    /** Whether this member has applied an entry of its own term at any time since the start. */
+    boolean hasLed() {
+        return hasLed;
     }
 
     @Nullable Throwable failure() {
@@ -175,6 +181,7 @@ final class StateMachineDriver extends StateMachineAdapter {
     public void onLeaderStart(long term) {
         guarded(
                 () -> {
+                    hasLed = true;
                     machine.leaderChanged(PeerIds.idOf(self), term);
                     machine.leadershipStarted(term);
                     leadingTerm = term;

@@ -1,15 +1,19 @@
 package io.metastore.raft.jraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.base.Throwables;
 import io.metastore.Eventually;
 import io.metastore.raft.ConsensusConfig;
+import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.GroupConfiguration;
+import io.metastore.raft.NotLeaderException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +44,43 @@ final class ForceNewClusterTest {
             restarted.commit("d");
             assertThat(restarted.machine().entries()).containsExactly("a", "b", "c", "d");
             assertOnlyVoter(restarted);
+        }
+    }
+
+    @Test
+    void no_read_passes_between_the_election_and_the_first_commit() {
+        ConsensusConfig config;
+        try (var group = new TestGroup(directory, 2).start()) {
+            TestMember leader = group.leader();
+            leader.commit("a");
+            config = leader.config();
+        }
+        var writing = new CompletableFuture<Void>();
+        var written = new CompletableFuture<Void>();
+        var slowDisk =
+                new ConsensusObserver() {
+                    @Override
+                    public void logWritten(long nanos, long bytes) {
+                        writing.complete(null);
+                        written.join();
+                    }
+                };
+        try (var forced = new TestMember(forced(config)).start(slowDisk)) {
+            try {
+                forced.campaign();
+                Eventually.get(writing);
+                assertThat(forced.machine().entries()).isEmpty();
+                assertThatThrownBy(() -> Eventually.get(forced.consensus().readBarrier()))
+                        .isInstanceOf(NotLeaderException.class);
+            } finally {
+                written.complete(null);
+            }
+            Eventually.until(
+                    "a read",
+                    () ->
+                            catchThrowable(() -> Eventually.get(forced.consensus().readBarrier()))
+                                    == null);
+            assertThat(forced.machine().entries()).containsExactly("a");
         }
     }
 

@@ -41,6 +41,7 @@ public final class TestMember implements AutoCloseable {
 
     private final ConsensusConfig config;
     private final int silenceMillis;
+    private ConsensusObserver observer = ConsensusObserver.NONE;
     private RecordingMachine machine = new RecordingMachine();
     private JRaftConsensus consensus;
 
@@ -108,7 +109,7 @@ public final class TestMember implements AutoCloseable {
     }
 
     private JRaftConsensus create() {
-        return new JRaftConsensus(config, PeerAccess.NONE, silenceMillis, ConsensusObserver.NONE);
+        return new JRaftConsensus(config, PeerAccess.NONE, silenceMillis, observer);
     }
 
     private final class Handler implements PeerHandler {
@@ -130,6 +131,11 @@ public final class TestMember implements AutoCloseable {
     public TestMember start() {
         consensus.start(machine, new Handler());
         return this;
+    }
+
+    TestMember start(ConsensusObserver observer) {
+        this.observer = observer;
+        return restart();
     }
 
     TestMember restart() {
