@@ -5,15 +5,14 @@ import io.metastore.app.metrics.HttpMetrics;
 import io.metastore.events.SlowWork;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
+import io.metastore.peer.UrlHosts;
 import io.metastore.rest.RestRoutes;
 import io.metastore.rest.RestSettings;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
-import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -45,8 +44,8 @@ final class RestProducer {
     static RestSettings settings(NodeConfig config) {
         Set<String> hosts = new HashSet<>(config.http().hosts());
         config.urls().advertiseClient().stream()
-                .map(URI::getHost)
-                .filter(Objects::nonNull)
+                .map(UrlHosts::host)
+                .filter(host -> !host.isEmpty())
                 .forEach(hosts::add);
         return new RestSettings(
                 Set.copyOf(config.http().corsOrigins()),

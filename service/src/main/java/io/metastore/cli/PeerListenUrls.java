@@ -1,6 +1,8 @@
 package io.metastore.cli;
 
 import io.metastore.app.config.SettingsTable;
+import io.metastore.app.config.UnixSocket;
+import io.metastore.peer.UrlHosts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -53,15 +55,15 @@ final class PeerListenUrls {
 
     private static List<Integer> ports(GivenSetting urls) {
         return Arrays.stream(urls.value().split(",", -1))
-                .map(url -> URI.create(url).getPort())
+                .map(url -> UrlHosts.port(URI.create(url)))
                 .toList();
     }
 
     private static String local(String text) {
         URI url = URI.create(text);
-        return url.getHost() == null || isLocal(url.getHost())
+        return UnixSocket.is(url) || isLocal(UrlHosts.host(url))
                 ? text
-                : "%s://0.0.0.0:%d".formatted(url.getScheme(), url.getPort());
+                : "%s://0.0.0.0:%d".formatted(url.getScheme(), UrlHosts.port(url));
     }
 
     private static boolean isLocal(String host) {

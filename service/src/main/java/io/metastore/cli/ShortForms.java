@@ -3,6 +3,7 @@ package io.metastore.cli;
 import io.metastore.app.config.Setting;
 import io.metastore.app.config.SettingException;
 import io.metastore.app.config.SettingsTable;
+import io.metastore.peer.UrlHosts;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -70,12 +71,13 @@ final class ShortForms {
         set("initial-cluster", initialCluster.toString(), cluster);
         set("initial-advertise-peer-urls", ownUrl, cluster);
         URI url = URI.create(ownUrl);
+        String host = UrlHosts.host(url);
         if (!settings.containsKey("listen-peer-urls")) {
-            String bind = BINDABLE.matcher(url.getHost()).matches() ? url.getHost() : "0.0.0.0";
-            String listen = "%s://%s:%d".formatted(url.getScheme(), bind, url.getPort());
+            String bind = BINDABLE.matcher(host).matches() ? host : "0.0.0.0";
+            String listen = "%s://%s:%d".formatted(url.getScheme(), bind, UrlHosts.port(url));
             set("listen-peer-urls", listen, cluster);
         }
-        return url.getHost();
+        return host;
     }
 
     private static int position(GivenSetting id, int members) {

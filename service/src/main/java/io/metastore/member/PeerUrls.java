@@ -1,6 +1,7 @@
 package io.metastore.member;
 
 import io.metastore.api.EtcdError;
+import io.metastore.peer.UrlHosts;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
@@ -28,8 +29,8 @@ public final class PeerUrls {
             boolean path = uri.getRawPath() != null && !uri.getRawPath().isEmpty();
             if (uri.getScheme() == null
                     || !SCHEMES.contains(uri.getScheme())
-                    || uri.getHost() == null
-                    || uri.getPort() < 1
+                    || UrlHosts.host(uri).isEmpty()
+                    || UrlHosts.port(uri) < 1
                     || path) {
                 throw EtcdError.MEMBER_BAD_URLS.exception();
             }

@@ -1,6 +1,7 @@
 package io.metastore.raft;
 
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.peer.UrlHosts;
 import java.net.URI;
 
 /**
@@ -25,6 +26,7 @@ public record Peer(long id, String host, int port, boolean secure) {
     /** The peer that {@code url}, a peer URL with a host and a port, leads to. */
     public static Peer at(long id, String url) {
         URI uri = URI.create(url);
-        return new Peer(id, uri.getHost(), uri.getPort(), "https".equals(uri.getScheme()));
+        return new Peer(
+                id, UrlHosts.host(uri), UrlHosts.port(uri), "https".equals(uri.getScheme()));
     }
 }

@@ -17,6 +17,8 @@ class ShortFormsTest {
             --id 2 --cluster http://a:7,http://b:8 --grpc-addr :5 | node2 | [http://0.0.0.0:5] | [http://b:5] | [http://0.0.0.0:8]
             --id 1 --cluster http://a:7,http://b:8 --listen-peer-urls http://127.0.0.1:7 | node1 | [http://localhost:2379] | [http://localhost:2379] | [http://127.0.0.1:7]
             --id 2 --cluster https://a:7,https://b:8 --port 5 --cert-file c --key-file k --peer-cert-file c --peer-key-file k | node2 | [https://localhost:5] | [https://localhost:5] | [https://0.0.0.0:8]
+            --id 2 --cluster http://a_1:7,http://a_2:8 --grpc-addr :5 | node2 | [http://0.0.0.0:5] | [http://a_2:5] | [http://0.0.0.0:8]
+            --initial-advertise-peer-urls https://a_1:7 --peer-auto-tls | default | [http://localhost:2379] | [http://localhost:2379] | [https://0.0.0.0:7]
             --grpc-addr :5 --auto-tls | default | [https://0.0.0.0:5] | [https://localhost:5] | [http://localhost:2380]
             --port 5 --advertise-client-urls http://h:9 | default | [http://localhost:5] | [http://h:9] | [http://localhost:2380]
             """;

@@ -2,6 +2,7 @@ package io.metastore.tests.tls;
 
 import static io.metastore.tests.client.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
@@ -19,17 +20,24 @@ import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.cluster.Tool;
 import io.metastore.tests.http.Http;
 import io.metastore.tests.junit.OnCluster;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.StandardConstants;
 import org.junit.jupiter.api.Test;
 
 /** The way of a new user: create certificates, start a member with them, connect, renew them. */
@@ -64,6 +72,7 @@ final class ClientTlsIT {
         member.start("--listen-client-urls", member.clientUrl() + "," + url);
         member.awaitReady();
         int port = URI.create(url).getPort();
+        assertThatAnyServerNameIsAccepted(port);
 
         try (Client alice = new Client(port, tls(true));
                 Client stranger = new Client(port, tls(false))) {
@@ -89,6 +98,25 @@ final class ClientTlsIT {
             assertThat(watch.events(1).get(0).getKv().getValue().toStringUtf8()).isEqualTo("v");
         }
         assertThatAnUnusableCertificateIsShown(new Http(cluster.member(0)));
+    }
+
+    private void assertThatAnyServerNameIsAccepted(int port) throws IOException {
+        var context =
+                (JdkSslContext)
+                        SslContextBuilder.forClient()
+                                .sslProvider(SslProvider.JDK)
+                                .trustManager(file("ca.crt"))
+                                .keyManager(file("alice.crt"), file("alice.key"))
+                                .build();
+        try (var socket =
+                (SSLSocket) context.context().getSocketFactory().createSocket("127.0.0.1", port)) {
+            SSLParameters parameters = socket.getSSLParameters();
+            byte[] name = "etcd_a".getBytes(StandardCharsets.US_ASCII);
+            parameters.setServerNames(
+                    List.of(new SNIServerName(StandardConstants.SNI_HOST_NAME, name) {}));
+            socket.setSSLParameters(parameters);
+            assertThatCode(socket::startHandshake).doesNotThrowAnyException();
+        }
     }
 
     private void assertThatAnUnusableCertificateIsShown(Http plain) throws IOException {

@@ -31,6 +31,7 @@ import io.metastore.client.spi.WatchListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -99,6 +100,16 @@ public final class GrpcConnection implements Connection {
                     ConnectionOptions.KeyPair own = tls.own().get();
                     credentials.keyManager(own.certificate().toFile(), own.key().toFile());
                 }
+            }
+            List<Endpoint> unusual =
+                    options.endpoints().stream()
+                            .map(Endpoint::parse)
+                            .filter(Endpoint::isUnusual)
+                            .toList();
+            if (!unusual.isEmpty()) {
+                credentials.trustManager(
+                        UnusualNameTrust.of(
+                                options.tls().map(ConnectionOptions.Tls::trusted), unusual));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

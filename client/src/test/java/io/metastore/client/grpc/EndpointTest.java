@@ -16,6 +16,15 @@ final class EndpointTest {
     }
 
     @Test
+    void a_name_may_contain_an_underscore() {
+        assertThat(Endpoint.parse("https://etcd_a:1")).isEqualTo(new Endpoint("etcd_a", 1));
+        assertThat(Endpoint.parse("stack_etcd")).isEqualTo(new Endpoint("stack_etcd", 2379));
+        assertThat(Endpoint.parse("stack_etcd").isUnusual()).isTrue();
+        assertThat(Endpoint.parse("[::1]:1").isUnusual()).isFalse();
+        assertThatIllegalArgumentException().isThrownBy(() -> Endpoint.parse("10.0.0.256:1"));
+    }
+
+    @Test
     void endpoints_must_not_mix_plain_and_secure() {
         assertThat(Endpoint.areSecure(List.of("https://a", "https://b"))).isTrue();
         assertThatIllegalArgumentException()

@@ -1,5 +1,6 @@
 package io.metastore.app.config;
 
+import io.metastore.peer.UrlHosts;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -57,7 +58,7 @@ final class NodeConfigRules {
             if (UnixSocket.is(url)) {
                 continue;
             }
-            String host = url.getHost();
+            String host = UrlHosts.host(url);
             boolean address = IPV4.matcher(host).matches() || host.startsWith("[");
             if (!address && !host.equals("localhost")) {
                 throw new SettingException(

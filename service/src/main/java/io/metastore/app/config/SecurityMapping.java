@@ -1,5 +1,6 @@
 package io.metastore.app.config;
 
+import io.metastore.peer.UrlHosts;
 import io.metastore.tls.AllowedNames;
 import io.metastore.tls.KeyFiles;
 import io.metastore.tls.TlsSettings;
@@ -133,7 +134,7 @@ final class SecurityMapping {
     private static List<String> hosts(List<URI> listen, List<URI> advertise) {
         return Stream.concat(listen.stream(), advertise.stream())
                 .filter(url -> !UnixSocket.is(url))
-                .map(url -> url.getHost().replaceAll("[\\[\\]]", ""))
+                .map(url -> UrlHosts.host(url).replaceAll("[\\[\\]]", ""))
                 .distinct()
                 .toList();
     }

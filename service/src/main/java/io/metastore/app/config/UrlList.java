@@ -1,5 +1,6 @@
 package io.metastore.app.config;
 
+import io.metastore.peer.UrlHosts;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
@@ -45,10 +46,10 @@ public final class UrlList {
             }
             default -> throw wrong(text, "the scheme must be http, https, unix or unixs");
         }
-        if (url.getHost() == null) {
+        if (UrlHosts.host(url).isEmpty()) {
             throw wrong(text, "the host is missing or not a host name or IP address");
         }
-        if (url.getPort() < 0 || url.getPort() > 65535) {
+        if (UrlHosts.port(url) < 0 || UrlHosts.port(url) > 65535) {
             throw wrong(text, "it needs a port from 0 to 65535");
         }
         String path = url.getRawPath();

@@ -1,5 +1,6 @@
 package io.metastore.cli.tool;
 
+import io.metastore.peer.UrlHosts;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.regex.Matcher;
@@ -35,10 +36,11 @@ public record Endpoint(String scheme, String host, int port) {
         if (!"http".equals(url.getScheme()) && !"https".equals(url.getScheme())) {
             throw wrong(text, "the scheme must be http or https");
         }
-        if (url.getHost() == null || url.getPort() < 1 || url.getPort() > PORT_MAX) {
+        int port = UrlHosts.port(url);
+        if (UrlHosts.host(url).isEmpty() || port < 1 || port > PORT_MAX) {
             throw wrong(text, "it needs a host and a port from 1 to 65535");
         }
-        return new Endpoint(open ? "" : url.getScheme(), url.getHost(), url.getPort());
+        return new Endpoint(open ? "" : url.getScheme(), UrlHosts.host(url), port);
     }
 
     /** The same endpoint with a scheme. */

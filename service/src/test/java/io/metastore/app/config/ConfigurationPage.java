@@ -48,6 +48,7 @@ final class ConfigurationPage {
 
             - All `listen-` settings accept several URLs. On Linux, those for clients and metrics also accept `unix:///path` for a Unix
               socket. As in etcd, `unix://name` is a file in the working directory.
+            - Host names may contain underscores, as those of Docker Compose and Swarm do.
             - With `listen-client-http-urls`, the client URLs serve only gRPC, as in etcd. Health checks, metrics, the JSON gateway,
               the REST interface and the console are then at the URLs for HTTP. The client URLs redirect there, so `metastore diagnose`,
               `console` and `watch --since` work with the usual `--endpoints`, and `curl` with `-L`. If you map ports, for example for a

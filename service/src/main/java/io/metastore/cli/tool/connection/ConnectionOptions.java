@@ -15,6 +15,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import java.io.IOException;
+import java.net.URI;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -190,7 +191,9 @@ public final class ConnectionOptions {
 
     private static NettyChannelBuilder to(Endpoint endpoint) {
         if (!endpoint.isUnix()) {
-            return NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port());
+            return URI.create("//" + endpoint.host()).getHost() == null
+                    ? NettyChannelBuilder.forTarget(HostResolver.target(endpoint))
+                    : NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port());
         }
         Path socket = Path.of(endpoint.host());
         return NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))

@@ -1,0 +1,133 @@
+package io.metastore.client.grpc;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/**
+ * Verifies members whose names Java rejects whatever their certificate says, such as those with an
+ * underscore. Java still verifies everything else. Any thread.
+ */
+final class UnusualNameTrust extends X509ExtendedTrustManager {
+    private static final int DNS_NAME = 2;
+
+    private final X509ExtendedTrustManager java;
+    private final List<Endpoint> unusual;
+
+    private UnusualNameTrust(X509ExtendedTrustManager java, List<Endpoint> unusual) {
+        this.java = java;
+        this.unusual = List.copyOf(unusual);
+    }
+
+    /**
+     * @param authorities a PEM file; those of the system if empty
+     */
+    static UnusualNameTrust of(Optional<Path> authorities, List<Endpoint> unusual)
+            throws IOException {
+        try {
+            var factory =
+                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(authorities.isPresent() ? store(authorities.get()) : null);
+            return new UnusualNameTrust(
+                    (X509ExtendedTrustManager) factory.getTrustManagers()[0], unusual);
+        } catch (GeneralSecurityException e) {
+            throw new IOException("the trusted certificates cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    private static KeyStore store(Path file) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        try (InputStream in = Files.newInputStream(file)) {
+            for (Certificate each :
+                    CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+                store.setCertificateEntry(Integer.toString(store.size()), each);
+            }
+        }
+        return store;
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+            throws CertificateException {
+        // gRPC leaves the port on such a name.
+        String peer = engine.getPeerHost();
+        Optional<String> host =
+                unusual.stream()
+                        .filter(each -> each.authority().equals(peer) || each.host().equals(peer))
+                        .map(Endpoint::host)
+                        .findFirst();
+        if (host.isEmpty()) {
+            java.checkServerTrusted(chain, type, engine);
+            return;
+        }
+        java.checkServerTrusted(chain, type);
+        if (!isFor(chain[0], host.get())) {
+            throw new CertificateException("the certificate is not for " + host.get());
+        }
+    }
+
+    /** A wildcard stands for exactly one label, the first. */
+    private static boolean isFor(X509Certificate certificate, String host)
+            throws CertificateException {
+        String wildcard = host.contains(".") ? "*" + host.substring(host.indexOf('.')) : host;
+        Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+        return names != null
+                && names.stream()
+                        .filter(name -> name.get(0).equals(DNS_NAME))
+                        .map(name -> (String) name.get(1))
+                        .anyMatch(
+                                name ->
+                                        name.equalsIgnoreCase(host)
+                                                || name.equalsIgnoreCase(wildcard));
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
+            throws CertificateException {
+        java.checkServerTrusted(chain, type, socket);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type)
+            throws CertificateException {
+        throw new CertificateException("the name of the member is not known");
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
+            throws CertificateException {
+        checkClientTrusted(chain, type);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
+            throws CertificateException {
+        checkClientTrusted(chain, type);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type)
+            throws CertificateException {
+        throw new CertificateException("a client accepts no connections");
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return java.getAcceptedIssuers();
+    }
+}
