@@ -5,6 +5,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -106,7 +107,8 @@ public final class AuditLog implements AutoCloseable {
 
     private void write(Map<String, Object> line, @Nullable OutputStream target) throws IOException {
         if (target != null) {
-            target.write(Json.MAPPER.writeValueAsBytes(line));
+            String json = ControlCharacters.escaped(Json.MAPPER.writeValueAsString(line));
+            target.write(json.getBytes(StandardCharsets.UTF_8));
             target.write(NEW_LINE);
             target.flush();
         }

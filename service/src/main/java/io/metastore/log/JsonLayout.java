@@ -39,7 +39,7 @@ final class JsonLayout extends Layout {
             field(json, "error", Redaction.of(record.getThrown()).toString());
             field(json, "stacktrace", trace(record));
         }
-        return json.append("}\n").toString();
+        return ControlCharacters.escaped(json.append('}').toString()) + "\n";
     }
 
     /** Returns the caller as in {@code node/Node.java:12}. */

@@ -2,6 +2,7 @@ package io.metastore.log;
 
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jboss.logmanager.ExtLogRecord;
 
 /**
@@ -10,6 +11,9 @@ import org.jboss.logmanager.ExtLogRecord;
  */
 final class TextLayout extends Layout {
     private static final DateTimeFormatter TIME = time("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'");
+
+    /** Further lines are indented, so that a name with a line feed cannot pass for a message. */
+    private static final Pattern CONTINUATION = Pattern.compile("\n(?![ \t])");
 
     TextLayout(boolean debug) {
         super(debug);
@@ -29,10 +33,10 @@ final class TextLayout extends Layout {
         if (line != null) {
             line.details().forEach((key, value) -> text.append(" " + key + "=" + value));
         }
-        text.append('\n');
         if (isTraced(record)) {
-            text.append(trace(record));
+            text.append('\n').append(trace(record).stripTrailing());
         }
-        return text.toString();
+        String shown = ControlCharacters.escapedInLines(text.toString());
+        return CONTINUATION.matcher(shown).replaceAll("\n  ") + "\n";
     }
 }

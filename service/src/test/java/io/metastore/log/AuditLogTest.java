@@ -29,6 +29,17 @@ class AuditLogTest {
     }
 
     @Test
+    void a_name_cannot_control_the_terminal_of_a_reader() throws IOException {
+        Path file = folder.resolve("audit.log");
+
+        try (AuditLog log = AuditLog.open(file.toString(), ROTATION)) {
+            log.write(Map.of("user", "a\u009b\u202eü"));
+        }
+
+        assertThat(Files.readString(file)).isEqualTo("{\"user\":\"a\\u009b\\u202eü\"}\n");
+    }
+
+    @Test
     void lines_are_dropped_and_counted_when_the_disk_is_too_slow() {
         CountDownLatch stuck = new CountDownLatch(1);
         OutputStream disk =

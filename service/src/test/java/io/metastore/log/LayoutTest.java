@@ -131,4 +131,25 @@ final class LayoutTest {
         assertThat(new TextLayout(false).format(record))
                 .endsWith("QuarkusErrorHandler: an HTTP request failed\n");
     }
+
+    @Test
+    void a_name_cannot_begin_a_line_or_control_a_terminal() throws JsonProcessingException {
+        String name = "a\nb\u001b\u007f\u009b\u202e\u2066\u2028ü";
+        String shown = "a\n  b\\u001b\\u007f\\u009b\\u202e\\u2066\\u2028ü";
+        ExtLogRecord record =
+                record(
+                        Level.ERROR,
+                        "io.metastore.A",
+                        "%s",
+                        LogLine.error(name).detail("user", name));
+        record.setThrown(new IllegalStateException(name));
+
+        String text = new TextLayout(false).format(record);
+        assertThat(text).contains("ERROR " + shown + " user=" + shown + "\n");
+        assertThat(text.lines().skip(1)).allMatch(line -> line.matches("[ \t][ -~ü]*"));
+
+        String json = new JsonLayout(false).format(record);
+        assertThat(json).matches("[ -~ü]*\n");
+        assertThat(new ObjectMapper().readTree(json).path("user").asText()).isEqualTo(name);
+    }
 }
