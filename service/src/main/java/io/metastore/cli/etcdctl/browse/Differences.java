@@ -44,6 +44,11 @@ final class Differences implements Iterator<Differences.Difference> {
         right = following(after);
     }
 
+    /** The second revision, also if it is the current one. */
+    long revision() {
+        return after.revision();
+    }
+
     private static Optional<KeyValue> following(KeyPages pages) {
         return pages.hasNext() ? Optional.of(pages.next()) : Optional.empty();
     }

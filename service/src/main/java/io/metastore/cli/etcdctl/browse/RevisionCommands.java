@@ -17,6 +17,7 @@ import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.kv.KeyRange;
+import io.metastore.cli.etcdctl.output.GoQuote;
 import io.metastore.cli.etcdctl.output.LineAnswer;
 import java.util.List;
 import java.util.Locale;
@@ -58,12 +59,14 @@ public final class RevisionCommands {
         return Command.of(
                         "restore-keys",
                         "",
-                        "Returns all keys with a prefix to their values at an earlier revision.",
+                        "Returns all keys with a prefix to their values at an earlier revision, and"
+                                + " deletes those that did not exist then.",
                         RevisionCommands::restore)
                 .with(
                         Flag.text("prefix", "", "The keys to restore."),
                         Flag.integer("rev", 0, "The revision to return to."),
-                        Flag.bool("dry-run", "Only show what would change."))
+                        Flag.bool("dry-run", "Only show what would change."),
+                        Flag.bool("yes", "Delete newer keys without a question.").or('y'))
                 .examples("restore-keys --prefix /config/ --rev 100 --dry-run");
     }
 
@@ -101,28 +104,59 @@ public final class RevisionCommands {
         if (!call.arguments().isGiven("prefix") || call.arguments().number("rev") <= 0) {
             throw CommandFailure.arguments("restore-keys needs --prefix and --rev");
         }
-        boolean dryRun = call.arguments().isOn("dry-run");
-        Differences differences =
-                new Differences(
-                        call.client(),
-                        KeyRange.prefix(Numbers.bytes(call.arguments().text("prefix"))),
-                        call.arguments().number("rev"),
-                        0);
-        int restored = 0;
-        int conflicts = 0;
+        Differences differences = undone(call, 0);
+        if (call.arguments().isOn("dry-run")) {
+            call.terminal().note(preview(call, differences).summary(true));
+            return ExitCodes.OK;
+        }
+        if (call.arguments().isOn("yes") || !call.terminal().interaction().answers()) {
+            return restore(call, differences, true);
+        }
+        RestoreCount planned = preview(call, differences);
+        if (planned.deleted() > 0 && !call.terminal().confirm(planned.question())) {
+            throw new CommandFailure(ExitCodes.ERROR, "nothing was changed");
+        }
+        // At the same revision, so that nothing changes that the user has not seen.
+        return restore(call, undone(call, differences.revision()), false);
+    }
+
+    /**
+     * The changes that the command undoes.
+     *
+     * @param to 0 for the current revision
+     */
+    private static Differences undone(Invocation call, long to) {
+        KeyRange range = KeyRange.prefix(Numbers.bytes(call.arguments().text("prefix")));
+        return new Differences(call.client(), range, call.arguments().number("rev"), to);
+    }
+
+    private static RestoreCount preview(Invocation call, Differences differences) {
+        RestoreCount count = RestoreCount.NONE;
         while (differences.hasNext()) {
             Difference difference = differences.next();
             show(call, difference, Sign.DELETED, Sign.ADDED);
-            if (dryRun || restoreOne(call, difference)) {
-                restored++;
+            count = count.plus(difference);
+        }
+        return count;
+    }
+
+    private static int restore(Invocation call, Differences differences, boolean listed) {
+        RestoreCount count = RestoreCount.NONE;
+        int code = ExitCodes.OK;
+        while (differences.hasNext()) {
+            Difference difference = differences.next();
+            if (listed) {
+                show(call, difference, Sign.DELETED, Sign.ADDED);
+            }
+            if (restoreOne(call, difference)) {
+                count = count.plus(difference);
             } else {
-                conflicts++;
-                call.terminal().note(difference.key().toStringUtf8() + " has just changed again");
+                code = ExitCodes.ERROR;
+                call.terminal().note(GoQuote.of(difference.key()) + " has just changed again");
             }
         }
-        call.terminal()
-                .note("%d keys %s".formatted(restored, dryRun ? "would change" : "restored"));
-        return conflicts == 0 ? ExitCodes.OK : ExitCodes.ERROR;
+        call.terminal().note(count.summary(false));
+        return code;
     }
 
     /** Returns whether the key was still as it had been read. */

@@ -1,0 +1,34 @@
+package io.metastore.cli.etcdctl.browse;
+
+import io.metastore.cli.etcdctl.browse.Differences.Difference;
+
+/** How many keys get an earlier value, and how many are deleted because they had none. */
+record RestoreCount(long restored, long deleted) {
+    static final RestoreCount NONE = new RestoreCount(0, 0);
+
+    RestoreCount plus(Difference difference) {
+        return difference.before().isPresent()
+                ? new RestoreCount(restored + 1, deleted)
+                : new RestoreCount(restored, deleted + 1);
+    }
+
+    String question() {
+        return restored == 0
+                ? "Delete %s?".formatted(keys(deleted))
+                : "Restore %s and delete %s?".formatted(keys(restored), keys(deleted));
+    }
+
+    String summary(boolean dryRun) {
+        String verb = dryRun ? " would be " : " ";
+        String restoration = keys(restored) + verb + "restored";
+        String deletion = keys(deleted) + verb + "deleted";
+        if (deleted == 0) {
+            return restoration;
+        }
+        return restored == 0 ? deletion : restoration + ", " + deletion;
+    }
+
+    private static String keys(long count) {
+        return count + (count == 1 ? " key" : " keys");
+    }
+}

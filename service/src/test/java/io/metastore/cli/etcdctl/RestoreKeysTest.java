@@ -1,0 +1,121 @@
+package io.metastore.cli.etcdctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.grpc.stub.StreamObserver;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.RangeResponse;
+import io.metastore.api.etcdserverpb.ResponseHeader;
+import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.etcdserverpb.TxnResponse;
+import io.metastore.api.mvccpb.KeyValue;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class RestoreKeysTest {
+    /** The keys at each revision. */
+    private static final Map<Long, List<String>> KEYS =
+            Map.of(
+                    1L, List.of(),
+                    2L, List.of("/a"),
+                    3L, List.of("/a", "/b", "/c"),
+                    4L, List.of("/b", "/c"),
+                    5L, List.of("/b", "/c", "/d"));
+
+    private final List<String> changes = new CopyOnWriteArrayList<>();
+    private final CannedServer server = new CannedServer(new Keys());
+    private final EtcdctlRun etcdctl = new EtcdctlRun(server.endpoint()).forPeople();
+
+    /** Is at revision 4 for the first request. Then another client adds a key. */
+    private final class Keys extends KVGrpc.KVImplBase {
+        private final AtomicLong current = new AtomicLong(4);
+
+        @Override
+        public void range(RangeRequest request, StreamObserver<RangeResponse> to) {
+            long now = current.getAndSet(5);
+            var response =
+                    RangeResponse.newBuilder()
+                            .setHeader(ResponseHeader.newBuilder().setRevision(now));
+            for (String key : KEYS.get(request.getRevision() == 0 ? now : request.getRevision())) {
+                response.addKvs(KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key)));
+            }
+            to.onNext(response.build());
+            to.onCompleted();
+        }
+
+        @Override
+        public void txn(TxnRequest request, StreamObserver<TxnResponse> to) {
+            String action = request.getSuccess(0).hasRequestPut() ? "put " : "del ";
+            changes.add(action + request.getCompare(0).getKey().toStringUtf8());
+            to.onNext(TxnResponse.newBuilder().setSucceeded(true).build());
+            to.onCompleted();
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    private int restore(String typed, String flags) {
+        return etcdctl.run(typed, List.of(("restore-keys --prefix / " + flags).split(" ", -1)));
+    }
+
+    @Test
+    void nothing_changes_unless_a_person_agrees_to_the_deletions() {
+        assertThat(restore("n\n", "--rev 2")).isOne();
+
+        assertThat(changes).isEmpty();
+        assertThat(etcdctl.out()).isEqualTo("+ /a\n- /b\n- /c\n");
+        assertThat(etcdctl.err())
+                .isEqualTo("Restore 1 key and delete 2 keys? [y/N] Error: nothing was changed\n");
+    }
+
+    @Test
+    void only_the_keys_that_were_shown_are_deleted() {
+        assertThat(restore("y\n", "--rev 1")).isZero();
+
+        assertThat(changes).containsExactly("del /b", "del /c");
+        assertThat(etcdctl.out()).isEqualTo("- /b\n- /c\n");
+        assertThat(etcdctl.err()).isEqualTo("Delete 2 keys? [y/N] 2 keys deleted\n");
+    }
+
+    @Test
+    void without_deletions_there_is_no_question() {
+        assertThat(restore("", "--rev 3")).isZero();
+
+        assertThat(changes).containsExactly("put /a");
+        assertThat(etcdctl.err()).isEqualTo("1 key restored\n");
+    }
+
+    @Test
+    void a_flag_skips_the_question() {
+        assertThat(restore("", "--rev 2 --yes")).isZero();
+
+        assertThat(changes).containsExactly("put /a", "del /b", "del /c");
+        assertThat(etcdctl.err()).isEqualTo("1 key restored, 2 keys deleted\n");
+    }
+
+    @Test
+    void scripts_are_not_asked() {
+        var script = new EtcdctlRun(server.endpoint()).asMetastore();
+
+        assertThat(script.run("restore-keys", "--prefix=/", "--rev=1")).isZero();
+
+        assertThat(changes).containsExactly("del /b", "del /c");
+    }
+
+    @Test
+    void a_dry_run_asks_and_changes_nothing() {
+        assertThat(restore("", "--rev 2 --dry-run")).isZero();
+
+        assertThat(changes).isEmpty();
+        assertThat(etcdctl.err()).isEqualTo("1 key would be restored, 2 keys would be deleted\n");
+    }
+}
