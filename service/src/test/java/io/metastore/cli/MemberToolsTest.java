@@ -13,6 +13,8 @@ import io.metastore.api.etcdserverpb.MemberUpdateRequest;
 import io.metastore.cli.tool.ExitCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The expected texts are what etcdctl 3.7.3 printed of the same answers. */
 class MemberToolsTest {
@@ -153,5 +155,16 @@ class MemberToolsTest {
         assertThat(tool.err()).contains("NAME");
         assertThat(tool.run("member")).isEqualTo(ExitCode.USAGE);
         assertThat(tool.out()).contains("list", "add", "promote", "update", "remove");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"simple", "table", "json"})
+    void the_name_of_a_member_cannot_control_a_terminal(String format) {
+        member.members.set(
+                0, member.members.get(0).toBuilder().setName("a\nb\u009b\u202e").build());
+
+        assertThat(tool.ask(member, "member", "list", "-w", format)).isZero();
+
+        assertThat(tool.out()).contains("a\\nb\\u009b\\u202e");
     }
 }

@@ -1,6 +1,7 @@
 package io.metastore.cli.tool;
 
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.log.ControlCharacters;
 import java.util.List;
 
 /**
@@ -26,7 +27,9 @@ public record MemberWithoutUrl(String label) {
                 member.getName().isEmpty()
                         ? String.join(",", member.getPeerURLsList())
                         : member.getName();
-        return new MemberWithoutUrl("member %s (%s)".formatted(new MemberId(member.getID()), name));
+        return new MemberWithoutUrl(
+                "member %s (%s)"
+                        .formatted(new MemberId(member.getID()), ControlCharacters.escaped(name)));
     }
 
     /** The error for users. */

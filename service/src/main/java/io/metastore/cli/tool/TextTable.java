@@ -1,5 +1,6 @@
 package io.metastore.cli.tool;
 
+import io.metastore.log.ControlCharacters;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +17,8 @@ public final class TextTable {
     }
 
     public void row(Object... cells) {
-        rows.add(Arrays.stream(cells).map(String::valueOf).toList());
+        rows.add(
+                Arrays.stream(cells).map(String::valueOf).map(ControlCharacters::escaped).toList());
     }
 
     @Override

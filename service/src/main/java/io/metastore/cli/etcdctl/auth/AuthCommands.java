@@ -14,6 +14,7 @@ import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.output.PlainAnswer;
+import java.util.List;
 
 /** Turns authentication on and off. */
 public final class AuthCommands {
@@ -87,9 +88,10 @@ public final class AuthCommands {
     private static int status(Invocation call) {
         AuthStatusResponse response =
                 stub(call, "status").authStatus(AuthStatusRequest.getDefaultInstance());
-        String text =
-                "Authentication Status: %s\nAuthRevision: %d"
-                        .formatted(response.getEnabled(), response.getAuthRevision());
+        List<String> text =
+                List.of(
+                        "Authentication Status: " + response.getEnabled(),
+                        "AuthRevision: " + response.getAuthRevision());
         call.print(new PlainAnswer(response, text));
         return ExitCodes.OK;
     }

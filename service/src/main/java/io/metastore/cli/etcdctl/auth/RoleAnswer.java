@@ -23,22 +23,22 @@ record RoleAnswer(String role, AuthRoleGetResponse message) implements Answer {
     /** Lists the permissions that are not only of the other type. */
     private void permissions(Lines lines, Permission.Type other) {
         if (role.equals("root") && message.getPermCount() == 0) {
-            lines.line("\t[, <open ended>");
+            lines.indented(ByteString.copyFromUtf8("[, <open ended>"));
         }
         message.getPermList().stream()
                 .filter(permission -> permission.getPermType() != other)
-                .forEach(permission -> lines.line(range(permission)));
+                .forEach(permission -> lines.indented(range(permission)));
     }
 
     private static ByteString range(Permission permission) {
         ByteString key = permission.getKey();
         ByteString end = permission.getRangeEnd();
-        ByteString tab = ByteString.copyFromUtf8("\t");
+
         if (end.isEmpty()) {
-            return tab.concat(key);
+            return key;
         }
         ByteString shown =
-                tab.concat(ByteString.copyFromUtf8("["))
+                ByteString.copyFromUtf8("[")
                         .concat(key)
                         .concat(ByteString.copyFromUtf8(", "))
                         .concat(

@@ -109,11 +109,11 @@ public final class UserCommands {
                 stub(call).userGet(AuthUserGetRequest.newBuilder().setName(name).build());
         if (!call.arguments().isOn("detail")) {
             String roles = String.join(" ", response.getRolesList());
-            String text = "User: %s\nRoles:%s".formatted(name, roles.isEmpty() ? "" : " " + roles);
+            var text = List.of("User: " + name, roles.isEmpty() ? "Roles:" : "Roles: " + roles);
             call.print(new PlainAnswer(response, text));
             return ExitCodes.OK;
         }
-        call.terminal().print("User: " + name + "\n");
+        call.output().line("User: " + name);
         for (String role : response.getRolesList()) {
             call.terminal().print("\n");
             var request = AuthRoleGetRequest.newBuilder().setRole(role).build();
@@ -128,7 +128,7 @@ public final class UserCommands {
                         .words(count -> count == 0, "user list command requires no arguments");
         AuthUserListResponse response =
                 stub(call).userList(AuthUserListRequest.getDefaultInstance());
-        call.print(new PlainAnswer(response, String.join("\n", response.getUsersList())));
+        call.print(new PlainAnswer(response, response.getUsersList()));
         return ExitCodes.OK;
     }
 

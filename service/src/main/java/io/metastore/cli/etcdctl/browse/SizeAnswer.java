@@ -49,7 +49,7 @@ record SizeAnswer(List<SizeAnswer.Size> sizes) implements Answer {
     public void simple(Lines lines) {
         for (Size size : sizes) {
             String numbers = "%8s %10d keys  ".formatted(ByteSize.text(size.bytes), size.keys);
-            lines.bytes(numbers, size.name);
+            lines.key(numbers, size.name);
         }
     }
 

@@ -22,7 +22,7 @@ record MembersAnswer(Message message, ResponseHeader header, List<Member> member
     @Override
     public void simple(Lines lines) {
         if (!changed.isEmpty()) {
-            lines.line(changed);
+            List.of(changed.split("\n", -1)).forEach(lines::line);
             return;
         }
         members.forEach(member -> lines.line(String.join(", ", cells(member))));

@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.flags;
 
+import io.metastore.log.ControlCharacters;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,13 +44,16 @@ public record Terminal(
         out.flush();
     }
 
+    /** Prints text. For people, its control characters are escaped. */
     public void print(String text) {
-        print(text.getBytes(StandardCharsets.UTF_8));
+        String shown = interaction.reads() ? ControlCharacters.escapedInLines(text) : text;
+        print(shown.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Prints a line to the error stream. */
+    /** Prints a line to the error stream, with its control characters escaped. */
     public void note(String line) {
-        byte[] text = (line + "\n").getBytes(StandardCharsets.UTF_8);
+        byte[] text =
+                (ControlCharacters.escapedInLines(line) + "\n").getBytes(StandardCharsets.UTF_8);
         err.write(text, 0, text.length);
         err.flush();
     }

@@ -25,12 +25,12 @@ record DifferenceAnswer(WatchResponse response) implements Answer {
             if (event.getType() == EventType.DELETE) {
                 sign = "- ";
             }
-            lines.bytes(ByteString.copyFromUtf8(sign).concat(event.getKv().getKey()));
+            lines.key("", ByteString.copyFromUtf8(sign).concat(event.getKv().getKey()));
             ByteString before = event.getPrevKv().getValue();
             ByteString after = event.getKv().getValue();
             if (before.isValidUtf8() && after.isValidUtf8()) {
                 LineDiff.of(before.toStringUtf8(), after.toStringUtf8())
-                        .forEach(line -> lines.bytes(ByteString.copyFromUtf8("  " + line)));
+                        .forEach(line -> lines.value(ByteString.copyFromUtf8("  " + line)));
             } else {
                 lines.line(
                         "  %d bytes before, %d bytes now".formatted(before.size(), after.size()));

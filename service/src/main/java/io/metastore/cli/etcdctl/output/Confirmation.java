@@ -6,7 +6,7 @@ import io.metastore.api.etcdserverpb.ResponseHeader;
 /**
  * The response of a change that returns nothing but a header.
  *
- * @param text what has happened, with a line feed between lines
+ * @param text what has happened, in one line
  */
 public record Confirmation(Message message, ResponseHeader header, String text) implements Answer {
     @Override

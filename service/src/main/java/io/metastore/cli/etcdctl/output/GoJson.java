@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
+import io.metastore.log.ControlCharacters;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -39,7 +40,7 @@ public final class GoJson {
      * field whose name ends with 64.
      */
     public static String readableLine(@Nullable Object value) {
-        return new GoJson(true).toLine(value);
+        return ControlCharacters.escapedInLines(new GoJson(true).toLine(value));
     }
 
     private String toLine(@Nullable Object value) {

@@ -17,14 +17,16 @@ public final class GoQuote {
     }
 
     /**
-     * Escapes what could change the state of a terminal or would not be visible there. Lines and
-     * tabs stay as they are.
+     * Escapes what could change the state of a terminal or would not be visible there.
+     *
+     * @param kept control characters that stay as they are
      */
-    static String forTerminal(ByteString bytes) {
+    static String forTerminal(ByteString bytes, String kept) {
+        String plain = kept + "\"\\";
         return escaped(
                 bytes,
                 character ->
-                        "\n\t\"\\".indexOf(character) >= 0
+                        plain.indexOf(character) >= 0
                                 ? Character.toString(character)
                                 : escaped(character));
     }

@@ -39,7 +39,7 @@ public record LineAnswer(String before, ByteString name, Map<String, @Nullable O
 
     @Override
     public void simple(Lines lines) {
-        lines.bytes(before, name);
+        lines.key(before, name);
     }
 
     @Override

@@ -23,8 +23,19 @@ public final class Lines {
         line(ByteString.copyFromUtf8(text));
     }
 
+    /** One line. On a terminal, it stays one, whatever the names in it contain. */
     public void line(ByteString text) {
-        write(text);
+        line(text, "");
+    }
+
+    /** Like {@link #line(ByteString)}, after a tab. */
+    public void indented(ByteString text) {
+        bytes.write('\t');
+        line(text);
+    }
+
+    private void line(ByteString text, String kept) {
+        write(safe ? ByteString.copyFromUtf8(GoQuote.forTerminal(text, kept)) : text);
         bytes.write('\n');
     }
 
@@ -39,24 +50,24 @@ public final class Lines {
     /** A key and its value, each in its own line. */
     public void pair(KeyValue pair, boolean valueOnly) {
         if (!valueOnly) {
-            bytes(pair.getKey());
+            key("", pair.getKey());
         }
-        bytes(pair.getValue());
+        value(pair.getValue());
     }
 
-    /** A key or value on its own line. */
-    public void bytes(ByteString text) {
-        bytes("", text);
+    /** A key on its own line, after a text of this program. */
+    public void key(String before, ByteString key) {
+        line(ByteString.copyFromUtf8(before).concat(shown(key)));
     }
 
-    /** Like {@link #bytes(ByteString)}, after a text of this program. */
-    public void bytes(String before, ByteString text) {
-        line(ByteString.copyFromUtf8(before).concat(shown(text)));
+    /** A value, which keeps its lines and tabs. */
+    public void value(ByteString value) {
+        line(shown(value), "\n\t");
     }
 
     private ByteString shown(ByteString text) {
         if (!hex) {
-            return safe ? ByteString.copyFromUtf8(GoQuote.forTerminal(text)) : text;
+            return text;
         }
         var escaped = new StringBuilder();
         for (byte each : text) {

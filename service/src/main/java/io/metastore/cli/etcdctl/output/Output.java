@@ -7,6 +7,7 @@ import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Terminal;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Prints responses in the format that the user has chosen. */
 public final class Output {
@@ -57,23 +58,24 @@ public final class Output {
     }
 
     public void print(Answer answer) {
-        terminal.print(text(answer));
+        switch (format) {
+            case "fields" -> lines(answer::fields);
+            case "table" -> terminal.print(answer.tableText().stripTrailing() + "\n");
+            case "json" -> terminal.print(answer.json(hex).stripTrailing() + "\n");
+            case "protobuf" -> terminal.print(answer.protobuf());
+            case "raw" -> terminal.print(answer.raw());
+            default -> lines(answer::simple);
+        }
     }
 
-    private byte[] text(Answer answer) {
+    /** Prints one line that is the same in all formats. */
+    public void line(String text) {
+        lines(lines -> lines.line(text));
+    }
+
+    private void lines(Consumer<Lines> content) {
         Lines lines = new Lines(hex, terminal.interaction().reads());
-        switch (format) {
-            case "fields" -> answer.fields(lines);
-            case "table" -> lines.line(answer.tableText().stripTrailing());
-            case "json" -> lines.line(answer.json(hex).stripTrailing());
-            case "protobuf" -> {
-                return answer.protobuf();
-            }
-            case "raw" -> {
-                return answer.raw();
-            }
-            default -> answer.simple(lines);
-        }
-        return lines.toBytes();
+        content.accept(lines);
+        terminal.print(lines.toBytes());
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.output;
 
+import io.metastore.log.ControlCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -9,9 +10,13 @@ final class RightAlignedTable {
     private RightAlignedTable() {}
 
     /**
-     * @param rows the headings, followed by the rows
+     * @param cells the headings, followed by the rows
      */
-    static String of(List<List<String>> rows) {
+    static String of(List<List<String>> cells) {
+        List<List<String>> rows =
+                cells.stream()
+                        .map(row -> row.stream().map(ControlCharacters::escaped).toList())
+                        .toList();
         int[] widths = new int[rows.get(0).size()];
         for (List<String> row : rows) {
             for (int i = 0; i < widths.length; i++) {

@@ -8,6 +8,7 @@ import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.MemberId;
 import io.metastore.cli.tool.OutputOptions;
 import io.metastore.cli.tool.TextTable;
+import io.metastore.log.ControlCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ final class MemberOutput {
         List<String> cells = new ArrayList<>();
         cells.add(new MemberId(member.getID()).toString());
         cells.add(member.getName().isEmpty() ? "unstarted" : "started");
-        cells.add(member.getName());
+        cells.add(ControlCharacters.escaped(member.getName()));
         cells.add(String.join(",", member.getPeerURLsList()));
         cells.add(String.join(",", member.getClientURLsList()));
         cells.add(String.valueOf(member.getIsLearner()));
