@@ -12,6 +12,7 @@ record RestoreCount(long restored, long deleted) {
                 : new RestoreCount(restored, deleted + 1);
     }
 
+    /** Only asked if there are deletions. */
     String question() {
         return restored == 0
                 ? "Delete %s?".formatted(keys(deleted))
