@@ -4,6 +4,7 @@ import {AsCommand} from '../parts/command.js';
 import {Button, Heading} from '../parts/controls.js';
 import {save} from '../parts/download.js';
 import {nameText} from '../parts/key-name.js';
+import {looksLikeFlag} from '../parts/operands.js';
 import {ProblemNotice} from '../parts/problem-notice.js';
 import {useShortcuts} from '../parts/shortcuts.js';
 import {Empty} from '../parts/state.js';
@@ -62,7 +63,8 @@ function commandsOf(range, from) {
     'watch', ...(kind === 'prefix' ? ['--prefix'] : []), ...(from ? [`--rev=${from}`] : []), name,
   ];
   return {
-    metastore: args, etcdctl: args,
+    // After "--", watch expects a program to run, so it has no way to take such a key.
+    ...(!looksLikeFlag(name) && {metastore: args, etcdctl: args}),
     curl: {path: 'api/v1/watch', query: {[kind]: name, startRevision: from || undefined}},
   };
 }

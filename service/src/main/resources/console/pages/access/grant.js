@@ -38,7 +38,7 @@ export function GrantPermission({role, onClose}) {
     ${ready && html`<p><${PermissionType} type=${type} /> <${RangeName} range=${range} /></p>`}
     ${wide && html`<${Notice} title=${t('access.widePrefix', {other: `${start}2`, folder: `${start}/`})} />`}
     ${ready && html`<${AsCommand} commands=${{
-      ...bothTools('role', 'grant-permission', role, type, ...rangeArguments(range)),
+      ...bothTools('role', 'grant-permission', ...rangeArguments(range, role, type)),
       curl: {method: 'POST', path, body},
     }} />`}
   <//>`;

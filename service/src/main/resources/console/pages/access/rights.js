@@ -1,5 +1,6 @@
 import {boundsOf, contains} from '../../api/ranges.js';
 import {compare, same} from '../../parts/bytes.js';
+import {operands} from '../../parts/operands.js';
 
 /**
  * What roles allow. Pure. A permission is `{type: 'read'|'write'|'readwrite', key, end}` with bytes;
@@ -24,13 +25,13 @@ export function kindOf({key, end}) {
   return prefix.end && same(prefix.end, end) ? 'prefix' : 'range';
 }
 
-/** The same keys as arguments of etcdctl. */
-export function rangeArguments(range) {
+/** The same keys as the last arguments of etcdctl, after other words such as the name of a role. */
+export function rangeArguments(range, ...before) {
   const {key, end} = range;
-  return {
-    key: [key], prefix: [key, '--prefix'], from: [key, '--from-key'], range: [key, end],
-    all: ['', '--prefix'],
-  }[kindOf(range)];
+  const kind = kindOf(range);
+  const flags = {prefix: ['--prefix'], from: ['--from-key'], all: ['--prefix']}[kind] ?? [];
+  const keys = {range: [key, end], all: ['']}[kind] ?? [key];
+  return [...flags, ...operands(...before, ...keys)];
 }
 
 /** A permission's key and end for what somebody has chosen. */

@@ -41,7 +41,7 @@ export function RolePermissions({role, mayChange, reload}) {
       <p><${PermissionType} type=${revoking.type} /> <${RangeName} range=${revoking} /></p>
       <p class="quiet">${t('access.revokeHint')}</p>
       <${AsCommand} commands=${{
-        ...bothTools('role', 'revoke-permission', role.name, ...rangeArguments(revoking)),
+        ...bothTools('role', 'revoke-permission', ...rangeArguments(revoking, role.name)),
         curl: {method: 'DELETE', path: pathOf('roles', role.name, '/permissions'), query: rangeFields(revoking)},
       }} />
     <//>`}`;

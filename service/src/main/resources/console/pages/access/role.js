@@ -5,6 +5,7 @@ import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Heading, Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {operands} from '../../parts/operands.js';
 import {State, useResource} from '../../parts/state.js';
 import {go, link} from '../../routes.js';
 import {LIMIT_MAX, list, load, pathOf} from './accounts.js';
@@ -20,7 +21,7 @@ export function RolePage({name, mayChange}) {
   return html`
     <${Back} />
     <${Heading} title=${name} note=${t('access.role')}>
-      ${role && html`<${AsCommand} commands=${bothTools('role', 'get', name)} />`}
+      ${role && html`<${AsCommand} commands=${bothTools('role', 'get', ...operands(name))} />`}
       ${role && mayChange && !(root && session.user !== null) && html`<${Button} kind="danger"
         onClick=${() => setDeleting(true)}>${t('access.deleteRole')}<//>`}
     <//>
@@ -42,7 +43,8 @@ export function RolePage({name, mayChange}) {
         }}>
       <p>${t('access.deleteRoleHint')}</p>
       <${AsCommand} commands=${{
-        ...bothTools('role', 'delete', name), curl: {method: 'DELETE', path: pathOf('roles', name)},
+        ...bothTools('role', 'delete', ...operands(name)),
+        curl: {method: 'DELETE', path: pathOf('roles', name)},
       }} />
     <//>`}`;
 }

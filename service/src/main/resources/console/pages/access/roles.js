@@ -4,6 +4,7 @@ import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Field, Table} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {operands} from '../../parts/operands.js';
 import {go, link} from '../../routes.js';
 import {List} from './parts.js';
 import {PermissionType, RangeName} from './range-name.js';
@@ -51,7 +52,8 @@ function AddRole({onClose}) {
     <${Field} label=${t('access.name')} value=${name} onInput=${setName} autofocus
       hint=${t('access.addRoleHint')} />
     <${AsCommand} commands=${{
-      ...bothTools('role', 'add', name), curl: {method: 'POST', path: 'api/v1/roles', body: {name}},
+      ...bothTools('role', 'add', ...operands(name)),
+      curl: {method: 'POST', path: 'api/v1/roles', body: {name}},
     }} />
   <//>`;
 }

@@ -5,6 +5,7 @@ import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Field, Notice, Select, Table} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {ActionsTitle} from '../../parts/facts.js';
+import {operands} from '../../parts/operands.js';
 import {useResource} from '../../parts/state.js';
 import {link} from '../../routes.js';
 import {LIMIT_MAX, list, pathOf} from './accounts.js';
@@ -40,7 +41,7 @@ export function UserRoles({user, mayChange, reload}) {
         }}>
       <p>${t('access.revokeRoleHint')}</p>
       <${AsCommand} commands=${{
-        ...bothTools('user', 'revoke-role', user.name, revoking),
+        ...bothTools('user', 'revoke-role', ...operands(user.name, revoking)),
         curl: {method: 'DELETE', path: pathOf('users', user.name, '/roles'), query: {role: revoking}},
       }} />
     <//>`}`;
@@ -61,7 +62,7 @@ function GrantRole({user, onClose}) {
         options=${names.map(name => ({value: name, text: name}))} />`}
     ${role === 'root' && html`<${Notice} tone="warn" title=${t('access.rootRoleHint')} />`}
     ${role && html`<${AsCommand} commands=${{
-      ...bothTools('user', 'grant-role', user.name, role),
+      ...bothTools('user', 'grant-role', ...operands(user.name, role)),
       curl: {method: 'POST', path: pathOf('users', user.name, '/roles'), body: {role}},
     }} />`}
   <//>`;

@@ -5,6 +5,7 @@ import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Field, Heading, Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {operands} from '../../parts/operands.js';
 import {State, useResource} from '../../parts/state.js';
 import {go} from '../../routes.js';
 import {load, pathOf} from './accounts.js';
@@ -24,7 +25,7 @@ export function UserPage({name, mayChange}) {
   return html`
     <${Back} />
     <${Heading} title=${name} note=${t('access.user')}>
-      ${user && html`<${AsCommand} commands=${bothTools('user', 'get', name, '--detail')} />`}
+      ${user && html`<${AsCommand} commands=${bothTools('user', 'get', '--detail', ...operands(name))} />`}
       ${user && mayChange && html`
         <${Button} onClick=${() => setOpen('password')}>${t('access.changePassword')}<//>
         <${Button} kind="danger" disabled=${root} onClick=${() => setOpen('delete')}
@@ -44,7 +45,8 @@ export function UserPage({name, mayChange}) {
         }}>
       <p>${t('access.deleteUserHint')}</p>
       <${AsCommand} commands=${{
-        ...bothTools('user', 'delete', name), curl: {method: 'DELETE', path: pathOf('users', name)},
+        ...bothTools('user', 'delete', ...operands(name)),
+        curl: {method: 'DELETE', path: pathOf('users', name)},
       }} />
     <//>`}`;
 }
@@ -57,6 +59,6 @@ function Password({name, onClose}) {
     <p>${t('access.passwordHint', {name})}</p>
     <${Field} label=${t('access.newPassword')} type="password" autocomplete="new-password"
       value=${password} onInput=${setPassword} autofocus />
-    <${AsCommand} commands=${bothTools('user', 'passwd', name)} />
+    <${AsCommand} commands=${bothTools('user', 'passwd', ...operands(name))} />
   <//>`;
 }

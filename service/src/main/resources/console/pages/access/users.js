@@ -4,6 +4,7 @@ import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Field, Table} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {operands} from '../../parts/operands.js';
 import {go, link} from '../../routes.js';
 import {List} from './parts.js';
 
@@ -52,7 +53,7 @@ function AddUser({onClose}) {
         <span class="quiet">${t('access.certificateHint')}</span></span>
     </label>
     <${AsCommand} commands=${{
-      ...bothTools('user', 'add', name, ...(certificate ? ['--no-password'] : [])),
+      ...bothTools('user', 'add', ...(certificate ? ['--no-password'] : []), ...operands(name)),
       // A password would be in the command.
       ...(certificate && {curl: {method: 'POST', path: 'api/v1/users', body: {name}}}),
     }} />

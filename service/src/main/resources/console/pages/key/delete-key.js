@@ -4,6 +4,7 @@ import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Confirm} from '../../parts/dialog.js';
 import {KeyName} from '../../parts/key-name.js';
+import {operands} from '../../parts/operands.js';
 import {argument} from '../keys/place.js';
 
 /** Deletes a key if it is still as the user has seen it. */
@@ -18,7 +19,7 @@ export function DeleteKey({entry, onClose}) {
     <p><${KeyName} bytes=${key} /></p>
     <p class="quiet">${t('key.deleteHint')}</p>
     <${AsCommand} commands=${{
-      ...bothTools('del', name),
+      ...bothTools('del', ...operands(name)),
       curl: {method: 'DELETE', path: 'api/v1/keys/', query: {key: name}, headers},
     }} />
   <//>`;

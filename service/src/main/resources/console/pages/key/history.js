@@ -2,6 +2,7 @@ import {html, useState} from '../../lib.js';
 import {bytes, number, t} from '../../i18n/text.js';
 import {AsCommand} from '../../parts/command.js';
 import {Badge, Button} from '../../parts/controls.js';
+import {operands} from '../../parts/operands.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
 import {useShortcuts} from '../../parts/shortcuts.js';
 import {Empty, State} from '../../parts/state.js';
@@ -31,7 +32,7 @@ export function History({entry, onChange}) {
         ${!more && compactRevision > 0 && html`<p class="quiet">
           ${t('key.compacted', {revision: compactRevision})}</p>`}
         <${AsCommand} commands=${{
-          metastore: ['history', name], curl: {path: 'api/v1/history/', query: {key: name}},
+          metastore: ['history', ...operands(name)], curl: {path: 'api/v1/history/', query: {key: name}},
         }} />
       </div>
       <${Version} key=${items[at].modRevision} entry=${entry} version=${items[at]}

@@ -6,6 +6,7 @@ import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Copy, Notice, Tabs} from '../../parts/controls.js';
 import {Icon} from '../../parts/icons.js';
 import {nameText} from '../../parts/key-name.js';
+import {operands} from '../../parts/operands.js';
 import {useShortcuts} from '../../parts/shortcuts.js';
 import {argument} from '../keys/place.js';
 import {Content, KubernetesContent} from './content.js';
@@ -35,7 +36,7 @@ export function Value({entry, revision, onEdit}) {
         tabs=${formats.map(id => ({id, title: t(`key.format.${id}`)}))} />
       <div class="row">
         <${AsCommand} commands=${{
-          ...bothTools('get', ...rev, name),
+          ...bothTools('get', ...rev, ...operands(name)),
           curl: {path: 'kv/', query: {key: name, revision: revision || undefined}},
         }} />
         ${text !== null && whole && html`<${Copy} text=${text} />`}

@@ -5,6 +5,7 @@ import {fromEntry, prefixEnd, toEntry} from '../../parts/bytes.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Confirm} from '../../parts/dialog.js';
 import {KeyName, nameText} from '../../parts/key-name.js';
+import {operands} from '../../parts/operands.js';
 import {State, useResource} from '../../parts/state.js';
 import {AT_ONCE_MAX, deleteAtOnce, deleteInSteps, deletion} from './delete-range.js';
 import {argument} from './place.js';
@@ -51,7 +52,7 @@ export function DeletePrefix({place, onClose, onDone}) {
       <p class="quiet">${t(steps ? 'keys.deleteSteps' : 'keys.deleteAtOnce')}</p>
       ${deleted > 0 && html`<p role="status">${t('keys.deleted', {count: deleted})}</p>`}
       <${AsCommand} commands=${{
-        ...bothTools('del', '--prefix', argument(prefix)),
+        ...bothTools('del', '--prefix', ...operands(argument(prefix))),
         curl: {method: 'POST', path: 'api/v1/txn', body: deletion(toEntry(prefix, 'prefix'), revision)},
       }} />`}
     <//>

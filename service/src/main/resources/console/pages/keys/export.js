@@ -5,6 +5,7 @@ import {fromEntry, textOf} from '../../parts/bytes.js';
 import {AsCommand} from '../../parts/command.js';
 import {Confirm} from '../../parts/dialog.js';
 import {save} from '../../parts/download.js';
+import {operands} from '../../parts/operands.js';
 import {eachLine, keyLine} from './key-lines.js';
 import {argument} from './place.js';
 
@@ -54,6 +55,6 @@ export function ExportKeys({place, onClose}) {
     ${progress && html`<p role="status">${t('keys.exported', {count: progress.count})},
       ${' '}${bytes(progress.size)}</p>`}
     <${AsCommand} commands=${{
-      metastore: ['export', argument(prefix), ...rev], output: fileName(prefix)}} />
+      metastore: ['export', ...rev, ...operands(argument(prefix))], output: fileName(prefix)}} />
   <//>`;
 }

@@ -7,6 +7,7 @@ import {base64url, fromEntry, utf8} from '../../parts/bytes.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Badge, Button} from '../../parts/controls.js';
 import {KeyName} from '../../parts/key-name.js';
+import {operands} from '../../parts/operands.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
 import {Empty, State} from '../../parts/state.js';
 import {VirtualList} from '../../parts/virtual-list.js';
@@ -76,7 +77,7 @@ function NoKeys({place}) {
   return html`<${Empty} title=${prefix.length ? t('keys.noneHere') : t('keys.none')}>
     ${revision > 0 && html`<p><${Badge}>${t('keys.atRevision', {revision})}<//></p>`}
     ${!revision && canWrite() && html`<p class="quiet">${t('keys.noneHint')}</p>
-      <${AsCommand} commands=${bothTools('put', name, 'value')} />`}
+      <${AsCommand} commands=${bothTools('put', ...operands(name, 'value'))} />`}
   <//>`;
 }
 
@@ -84,8 +85,8 @@ function commandsOf({prefix, delimiter, revision}) {
   const shown = argument(prefix);
   const at = revision ? [`--rev=${revision}`] : [];
   return {
-    ...(!revision && delimiter === '/' && {metastore: ['ls', '-l', shown]}),
-    etcdctl: ['get', '--prefix', '--keys-only', ...at, shown],
+    ...(!revision && delimiter === '/' && {metastore: ['ls', '-l', ...operands(shown)]}),
+    etcdctl: ['get', '--prefix', '--keys-only', ...at, ...operands(shown)],
     curl: {path: 'kv', query: {prefix: shown, delimiter, revision: revision || undefined}},
   };
 }

@@ -3,6 +3,7 @@ import {get} from '../../api/client.js';
 import {t} from '../../i18n/text.js';
 import {AsCommand} from '../../parts/command.js';
 import {Button, Select} from '../../parts/controls.js';
+import {operands} from '../../parts/operands.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
 import {Empty} from '../../parts/state.js';
 import {VirtualList} from '../../parts/virtual-list.js';
@@ -60,7 +61,8 @@ export function SearchResults({place}) {
         <span class="quiet"> · ${t('keys.scanned', {count: scanned})}</span></span>
       ${running && html`<${Button} kind="quiet" onClick=${stop}>${t('keys.stop')}<//>`}
       <${AsCommand} commands=${{
-        metastore: ['find', place.search, '--prefix', shown, ...(place.in === 'key' ? [] : ['--values'])],
+        metastore: ['find', '--prefix', shown, ...(place.in === 'key' ? [] : ['--values']),
+          ...operands(place.search)],
         curl: {path: 'api/v1/find', query: {prefix: shown, text: place.search, in: place.in}},
       }} />
     </div>

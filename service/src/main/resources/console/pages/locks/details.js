@@ -7,6 +7,7 @@ import {Button, Notice, Table} from '../../parts/controls.js';
 import {Dialog} from '../../parts/dialog.js';
 import {Facts} from '../../parts/facts.js';
 import {KeyName} from '../../parts/key-name.js';
+import {operands} from '../../parts/operands.js';
 import {useRefresh} from '../../parts/refresh.js';
 import {State, useResource} from '../../parts/state.js';
 import {link} from '../../routes.js';
@@ -46,7 +47,7 @@ function Lock({lock, reload}) {
       ${canDelete(key) && html`<${Button} kind="danger" onClick=${() => setReleasing(holder)}>
         ${t('locks.release')}<//>`}
       <${AsCommand} commands=${{
-        ...bothTools('get', key),
+        ...bothTools('get', ...operands(key)),
         curl: {path: 'api/v1/locks', query: {name: fromEntry(lock, 'name')}},
       }} />
     </div>

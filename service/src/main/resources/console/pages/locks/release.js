@@ -4,6 +4,7 @@ import {fromEntry} from '../../parts/bytes.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {operands} from '../../parts/operands.js';
 import {argument} from '../keys/place.js';
 import {release, releaseTxn} from './lock.js';
 
@@ -14,7 +15,7 @@ export function Release({holder, waiting, onClose}) {
     <${Notice} tone="warn" title=${t('locks.notStopped')}><p>${t('locks.notStoppedHint')}</p><//>
     <p>${waiting > 0 ? t('locks.nextGetsIt') : t('locks.becomesFree')}</p>
     <${AsCommand} commands=${{
-      ...bothTools('del', argument(fromEntry(holder))),
+      ...bothTools('del', ...operands(argument(fromEntry(holder)))),
       curl: {method: 'POST', path: 'api/v1/txn', body: releaseTxn(holder)},
     }} />
   <//>`;
