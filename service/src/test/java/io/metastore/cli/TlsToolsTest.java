@@ -116,6 +116,53 @@ final class TlsToolsTest {
         assertThat(tool.err()).contains("none.crt: no such file");
     }
 
+    @Test
+    void a_failure_names_the_side_whose_certificate_is_not_trusted() throws IOException {
+        // Both authorities have the same name, as those of "metastore cert ca" do.
+        var other = CertificateAuthority.create("CA", DAY, Clock.systemUTC());
+        PemFiles.write(file("other.crt"), other.identity().chain());
+        PemFiles.write(
+                new KeyFiles(file("bob.crt"), file("bob.key")),
+                other.issue(CertificateProfile.client("bob", DAY)),
+                false);
+
+        assertThat(status("other", "alice")).contains("unknown authority", "--cacert");
+        assertThat(status("ca", "bob"))
+                .contains("rejected the certificate in --cert")
+                .doesNotContain("use --cert");
+    }
+
+    private String status(String authority, String client) {
+        int code =
+                tool.ask(
+                        member,
+                        "endpoint",
+                        "status",
+                        "--cacert=" + file(authority + ".crt"),
+                        "--cert=" + file(client + ".crt"),
+                        "--key=" + file(client + ".key"));
+        assertThat(code).isEqualTo(ExitCode.FAILURE);
+        return tool.err();
+    }
+
+    @Test
+    void tools_read_booleans_as_etcdctl_does() {
+        var variables = Map.of("ETCDCTL_INSECURE_SKIP_TLS_VERIFY", "1");
+        var run = new ToolRun(variables, false);
+
+        int code =
+                run.ask(
+                        member,
+                        "endpoint",
+                        "status",
+                        "--insecure-transport=0",
+                        "--cert=" + file("alice.crt"),
+                        "--key=" + file("alice.key"));
+
+        assertThat(run.err()).isEmpty();
+        assertThat(code).isZero();
+    }
+
     /** Their requests wait for a connection, so the reason must be looked for. */
     @Test
     void requests_for_keys_name_the_remedy_too() {

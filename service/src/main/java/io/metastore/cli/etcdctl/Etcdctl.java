@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.app.config.NearestName;
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Discovery;
+import io.metastore.cli.etcdctl.command.EtcdctlTls;
 import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.command.Remedy;
 import io.metastore.cli.etcdctl.command.RpcErrors;
@@ -133,7 +134,9 @@ public final class Etcdctl {
             return ExitCodes.OK;
         }
         given.readVariables(Command.globalFlags(), terminal.environment());
-        Arguments arguments = Discovery.resolved(given);
+        Arguments arguments =
+                Discovery.resolved(
+                        program.equals(Invocation.ETCDCTL) ? EtcdctlTls.of(given) : given);
         try (Invocation call = new Invocation(program, arguments, terminal)) {
             return command.action().run(call);
         } catch (CommandFailure | StatusRuntimeException e) {

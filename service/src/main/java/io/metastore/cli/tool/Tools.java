@@ -2,6 +2,7 @@ package io.metastore.cli.tool;
 
 import io.metastore.app.config.GoDuration;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
@@ -24,9 +25,18 @@ public final class Tools {
         command.setUsageHelpWidth(HELP_WIDTH);
         command.setDefaultValueProvider(new EnvironmentDefaults(environment));
         command.registerConverter(Duration.class, explained(GoDuration::parse));
+        command.registerConverter(boolean.class, explained(Tools::bool));
         command.registerConverter(Endpoint.class, explained(Endpoint::parse));
         command.registerConverter(MemberId.class, explained(MemberId::parse));
         command.getSubcommands().values().forEach(below -> prepare(below, environment));
+    }
+
+    private static boolean bool(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        if (!lower.isEmpty() && !GoBoolean.isValid(lower)) {
+            throw new IllegalArgumentException("expected true or false");
+        }
+        return GoBoolean.parse(lower);
     }
 
     private static <T> ITypeConverter<T> explained(ITypeConverter<T> converter) {

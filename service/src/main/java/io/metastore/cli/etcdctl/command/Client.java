@@ -61,6 +61,9 @@ public final class Client implements AutoCloseable {
                 throw new CommandFailure(
                         ExitCodes.BAD_CONNECTION, "etcdclient: no available endpoints");
             }
+            if (EtcdctlTls.appliesTo(arguments)) {
+                options.chooseTlsLikeEtcdctl();
+            }
             return options;
         } catch (IllegalArgumentException wrong) {
             // Etcdctl tries to connect to it until its timeout.

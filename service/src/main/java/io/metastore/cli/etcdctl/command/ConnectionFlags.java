@@ -23,7 +23,7 @@ final class ConnectionFlags {
                             Flag.Kind.BOOL,
                             "true",
                             "Connect without TLS if an endpoint has no scheme."),
-                    Flag.bool("insecure-skip-tls-verify", "Do not verify members. For tests."),
+                    Flag.bool("insecure-skip-tls-verify", "Use TLS, but do not verify members."),
                     Flag.duration("command-timeout", "5s", "Timeout for a short request."),
                     Flag.duration("dial-timeout", "2s", "Timeout for connecting."),
                     Flag.duration("keepalive-time", "10s", "Ping after this much inactivity."),

@@ -1,6 +1,7 @@
 package io.metastore.cli.etcdctl.flags;
 
 import io.metastore.app.config.GoDuration;
+import io.metastore.cli.tool.GoBoolean;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -160,7 +161,7 @@ public final class Arguments {
     }
 
     public boolean isOn(String flag) {
-        return Flag.isTrue(text(flag));
+        return GoBoolean.parse(text(flag));
     }
 
     public long number(String flag) {

@@ -1,7 +1,7 @@
 package io.metastore.cli.etcdctl.flags;
 
 import io.metastore.app.config.GoDuration;
-import java.util.Set;
+import io.metastore.cli.tool.GoBoolean;
 
 /**
  * A flag of a command.
@@ -12,8 +12,6 @@ import java.util.Set;
  * @param help what it does, in one sentence
  */
 public record Flag(String name, char letter, Kind kind, String defaultValue, String help) {
-    private static final Set<String> TRUE = Set.of("1", "t", "T", "true", "TRUE", "True");
-    private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "FALSE", "False");
 
     /** The types of values. The names are shown in the help. */
     public enum Kind {
@@ -55,10 +53,6 @@ public record Flag(String name, char letter, Kind kind, String defaultValue, Str
         return new Flag(name, shortName, kind, defaultValue, help);
     }
 
-    static boolean isTrue(String value) {
-        return TRUE.contains(value);
-    }
-
     /**
      * Checks a value.
      *
@@ -68,10 +62,7 @@ public record Flag(String name, char letter, Kind kind, String defaultValue, Str
         String problem =
                 switch (kind) {
                     case TEXT -> "";
-                    case BOOL ->
-                            TRUE.contains(value) || FALSE.contains(value)
-                                    ? ""
-                                    : Numbers.syntax("ParseBool", value);
+                    case BOOL -> GoBoolean.isValid(value) ? "" : Numbers.syntax("ParseBool", value);
                     case INTEGER -> Numbers.problem(value);
                     case DURATION -> durationProblem(value);
                 };

@@ -29,20 +29,24 @@ public final class Connection implements AutoCloseable {
             Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED);
 
     private final Endpoint endpoint;
+    private final boolean hasCertificate;
     private final ManagedChannel channel;
     private final Channel signedIn;
     private final Optional<EventLoopGroup> network;
 
     /**
+     * @param hasCertificate whether the user has given a client certificate
      * @param user signs in before the first request
      * @param network threads that end with this connection
      */
     Connection(
             Endpoint endpoint,
+            boolean hasCertificate,
             NettyChannelBuilder builder,
             Optional<AuthenticateRequest> user,
             Optional<EventLoopGroup> network) {
         this.endpoint = endpoint;
+        this.hasCertificate = hasCertificate;
         this.network = network;
         this.channel = builder.build();
         this.signedIn = user.map(request -> signedIn(channel, request)).orElse(channel);
@@ -80,7 +84,7 @@ public final class Connection implements AutoCloseable {
             return Optional.empty();
         } catch (StatusRuntimeException e) {
             boolean silent = SILENCE.contains(e.getStatus().getCode());
-            return silent || ProtocolFailure.explain(endpoint, e).isPresent()
+            return silent || ProtocolFailure.explain(endpoint, hasCertificate, e).isPresent()
                     ? Optional.ofNullable(failure(e).getMessage())
                     : Optional.empty();
         }
@@ -89,7 +93,7 @@ public final class Connection implements AutoCloseable {
     /** Explains the failure of a request. */
     public ToolFailure failure(StatusRuntimeException failure) {
         String message =
-                ProtocolFailure.explain(endpoint, failure)
+                ProtocolFailure.explain(endpoint, hasCertificate, failure)
                         .map(reason -> "cannot reach %s: %s".formatted(endpoint, reason))
                         .orElseGet(() -> explanation(failure));
         return new ToolFailure(message, failure);

@@ -106,6 +106,23 @@ public final class ConnectionOptions {
         return options;
     }
 
+    /**
+     * Chooses TLS as etcdctl does. There, {@code unix://} leaves it open too, and the scheme of the
+     * first endpoint takes precedence over the flags.
+     */
+    public void chooseTlsLikeEtcdctl() {
+        Endpoint first = endpoints.get(0);
+        boolean secure = first.usesTls() || (tls.areGiven() && !first.scheme().equals("http"));
+        endpoints =
+                endpoints.stream()
+                        .map(
+                                each ->
+                                        secure && each.isUnix()
+                                                ? new Endpoint("unixs", each.host(), 0)
+                                                : each.orWithTls(secure))
+                        .toList();
+    }
+
     /** Whether {@code --endpoints} names none. */
     public boolean hasNoEndpoints() {
         return endpoints.isEmpty();
@@ -174,7 +191,8 @@ public final class ConnectionOptions {
         Class<? extends Channel> type =
                 endpoint.isUnix() ? NioDomainSocketChannel.class : NioSocketChannel.class;
         NettyChannelBuilder builder = builder(endpoint).channelType(type).eventLoopGroup(network);
-        return new Connection(endpoint, builder, user.request(), Optional.of(network));
+        return new Connection(
+                endpoint, tls.hasCertificate(), builder, user.request(), Optional.of(network));
     }
 
     /**
@@ -186,7 +204,8 @@ public final class ConnectionOptions {
             return connect(endpoint);
         }
         NettyChannelBuilder builder = builder(endpoint).directExecutor();
-        return new Connection(endpoint, builder, user.request(), Optional.empty());
+        return new Connection(
+                endpoint, tls.hasCertificate(), builder, user.request(), Optional.empty());
     }
 
     private static NettyChannelBuilder to(Endpoint endpoint) {

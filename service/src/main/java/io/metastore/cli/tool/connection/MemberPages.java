@@ -65,7 +65,9 @@ final class MemberPages {
             }
             return connection;
         } catch (IOException e) {
-            String reason = ProtocolFailure.explain(endpoint, e).orElseGet(() -> Reasons.of(e));
+            String reason =
+                    ProtocolFailure.explain(endpoint, tls.hasCertificate(), e)
+                            .orElseGet(() -> Reasons.of(e));
             throw new IOException(
                     "cannot reach %s: %s".formatted(place(endpoint, page), reason), e);
         }

@@ -1,6 +1,7 @@
 package io.metastore.cli.tool.connection;
 
 import io.metastore.cli.tool.Endpoint;
+import java.security.cert.CertificateException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,23 @@ final class ProtocolFailure {
     private static final String CERTIFICATE =
             "it closed the connection; if it requires a client certificate, use --cert and --key";
 
+    private static final String PERHAPS_REJECTED =
+            "it closed the connection; it may have rejected the certificate in --cert, and then"
+                    + " its log says why";
+    private static final String REQUIRED =
+            "it requires a client certificate that it trusts; use --cert and --key";
+    private static final String REJECTED =
+            "it has rejected the certificate in --cert, which may be revoked, expired or from an"
+                    + " authority that it does not trust; its log says why";
+    private static final List<String> ALERTS =
+            List.of(
+                    "certificate_required",
+                    "bad_certificate",
+                    "certificate_unknown",
+                    "certificate_expired",
+                    "certificate_revoked",
+                    "unsupported_certificate",
+                    "unknown_ca");
     private static final Map<String, String> EXPLANATIONS = new LinkedHashMap<>();
 
     static {
@@ -35,6 +53,7 @@ final class ProtocolFailure {
                     other, "its certificate is for other names; use one of them in --endpoints");
         }
         EXPLANATIONS.put("NotAfter: ", "its certificate has expired");
+        EXPLANATIONS.put("NotBefore: ", "its certificate is not valid yet; compare the clocks");
         // The first bytes of a response over HTTP/1, where HTTP/2 was expected, or one over HTTP/2.
         for (String response : List.of("bytes: 48545450", "HTTP status code 404")) {
             EXPLANATIONS.put(
@@ -45,27 +64,38 @@ final class ProtocolFailure {
         EXPLANATIONS.put("Network closed for unknown reason", HTTPS);
         EXPLANATIONS.put("Connection reset", HTTPS);
         EXPLANATIONS.put("Broken pipe", HTTPS);
-        for (String alert :
-                List.of("certificate_required", "bad_certificate", "certificate_unknown")) {
-            EXPLANATIONS.put(
-                    alert, "it requires a client certificate that it trusts; use --cert and --key");
+        for (String alert : ALERTS) {
+            EXPLANATIONS.put("Received fatal alert: " + alert, REQUIRED);
         }
     }
 
     private ProtocolFailure() {}
 
-    /** The reason in words that help, if this may be the problem. */
-    static Optional<String> explain(Endpoint endpoint, Throwable failure) {
+    /**
+     * The reason in words that help, if this may be the problem.
+     *
+     * @param hasCertificate whether the user has given a client certificate
+     */
+    static Optional<String> explain(Endpoint endpoint, boolean hasCertificate, Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String message = String.valueOf(cause.getMessage());
             for (var explanation : EXPLANATIONS.entrySet()) {
                 if (message.contains(explanation.getKey())) {
-                    String reason = explanation.getValue();
-                    boolean obvious = endpoint.usesTls() && reason.equals(HTTPS);
-                    return Optional.of(obvious ? CERTIFICATE : reason);
+                    return Optional.of(fitting(explanation.getValue(), endpoint, hasCertificate));
                 }
+            }
+            if (cause instanceof CertificateException) {
+                return Optional.of("its certificate cannot be used: " + message);
             }
         }
         return Optional.empty();
+    }
+
+    /** Never advises what the user has already done. */
+    private static String fitting(String reason, Endpoint endpoint, boolean hasCertificate) {
+        if (reason.equals(HTTPS) && endpoint.usesTls()) {
+            return hasCertificate ? PERHAPS_REJECTED : CERTIFICATE;
+        }
+        return reason.equals(REQUIRED) && hasCertificate ? REJECTED : reason;
     }
 }

@@ -1,6 +1,7 @@
 package io.metastore.cli.tool.connection;
 
 import io.grpc.netty.GrpcSslContexts;
+import io.metastore.cli.tool.GoBoolean;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.tls.AllowedNames;
@@ -36,7 +37,7 @@ final class TlsOptions {
 
     @Option(
             names = "--insecure-skip-tls-verify",
-            description = "Do not verify members. Only for tests.")
+            description = "Use TLS, but do not verify members. Only for tests.")
     private boolean anyServer;
 
     @Option(
@@ -56,8 +57,8 @@ final class TlsOptions {
         options.authorities = file(flags.apply("cacert"));
         options.certificate = file(flags.apply("cert"));
         options.key = file(flags.apply("key"));
-        options.anyServer = Boolean.parseBoolean(flags.apply("insecure-skip-tls-verify"));
-        options.plain = Boolean.parseBoolean(flags.apply("insecure-transport"));
+        options.anyServer = GoBoolean.parse(flags.apply("insecure-skip-tls-verify"));
+        options.plain = GoBoolean.parse(flags.apply("insecure-transport"));
         return options;
     }
 
@@ -67,7 +68,11 @@ final class TlsOptions {
 
     /** Whether endpoints without a scheme are meant to use TLS. */
     boolean areGiven() {
-        return !plain || authorities != null || certificate != null || key != null;
+        return !plain || anyServer || authorities != null || certificate != null || key != null;
+    }
+
+    boolean hasCertificate() {
+        return certificate != null;
     }
 
     /**
