@@ -1,6 +1,6 @@
 /**
- * Durable and atomic operations on files and directories, and the native library of RocksDB. Knows
- * nothing about the content of files.
+ * Durable and atomic operations on files and directories, the encodings of users' text, and the
+ * native library of RocksDB. Knows no file formats.
  */
 @NullMarked
 package io.metastore.disk;
