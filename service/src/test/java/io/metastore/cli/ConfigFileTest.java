@@ -3,9 +3,11 @@ package io.metastore.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.metastore.SavedAs;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.SettingException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigFileTest {
@@ -104,6 +107,82 @@ class ConfigFileTest {
                                 .formatted(file, key, meant));
     }
 
+    private String value(String setting, String text) throws IOException {
+        Files.writeString(file, text);
+        return ConfigFile.read(file).settings().get(setting).value();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "name, 01, 01",
+        "name, 1.10, 1.10",
+        "console-label, no, no",
+        "initial-cluster-token, 2026-12-25, 2026-12-25",
+        "cors, '[on, 1e3]', 'on,1e3'",
+        "console, off, off",
+        "pre-vote, no, false",
+        "feature-gates, {InitialCorruptCheck: yes}, InitialCorruptCheck=true",
+        "quota-backend-bytes, 8.589934592e+09, 8589934592",
+        "snapshot-count, 1_000, 1000",
+        "snapshot-count, 0x10, 16",
+        "grpc-keepalive-interval, 3e+09, PT3S",
+        "grpc-keepalive-interval, 30, PT0.00000003S",
+        "shutdown-timeout, 30000000000, PT30S",
+        "shutdown-timeout, 0, PT0S"
+    })
+    void the_type_of_the_setting_decides_what_a_value_means(
+            String setting, String written, String meant) throws IOException {
+        assertThat(value(setting, setting + ": " + written)).isEqualTo(meant);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\n\t\"name\":\t\"a\\/b\\tc\"\n}\t\n",
+                "name:\t'a/b\tc'\t# comment\n\t\n",
+                "---\nname: a/b\tc\n---\n",
+                "name: x\nname: a/b\tc",
+                "cors: &all {name: a/b\tc}\n<<: *all",
+                "name: a/b\tc\ncors: &self {<<: *self}"
+            })
+    void the_layout_does_not_change_a_value(String text) throws IOException {
+        assertThat(value("name", text)).isEqualTo("a/b\tc");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_file_is_read_however_it_is_saved(SavedAs form) throws IOException {
+        Files.write(file, form.bytes("# comment\nname: Zürich\n"));
+
+        assertThat(ConfigFile.read(file).settings().get("name").value()).isEqualTo("Zürich");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    shutdown-timeout: 30          | line 2); allowed: a duration with its unit
+                    shutdown-timeout: 30000       | the unit is missing
+                    snapshot-count: 10.000        | bad value "10.000"
+                    snapshot-count: 1.5e0         | bad value "1.5e0"
+                    cors: {{ origin }}            | line 2); allowed: a value or a list of values
+                    cors: &self [*self]           | line 2); allowed: a value or a list of values
+                    cors: !env ORIGIN             | line 2 is not valid YAML
+                    cors: Zürich                  | line 2 is not UTF-8
+                    socket-options:~\treuse-port: 1 | line 3 is not valid YAML: it is indented with a tab
+                    discovery-password: "hunter2  | while scanning a quoted scalar from line 2
+                    ---~name: y                   | several documents
+                    """)
+    void what_is_unclear_is_rejected_with_its_line(String text, String message) throws IOException {
+        Files.writeString(file, "name: x\n" + text.replace('~', '\n'), StandardCharsets.ISO_8859_1);
+
+        assertThatThrownBy(() -> ConfigFile.read(file))
+                .isInstanceOf(SettingException.class)
+                .hasMessageContainingAll(file.toString(), message)
+                .hasMessageNotContaining("hunter2");
+    }
+
     /** All kinds of content that etcd's own sample has. */
     @Test
     void a_file_made_from_the_sample_of_etcd_is_read() throws IOException {
@@ -148,9 +227,9 @@ class ConfigFileTest {
     @ValueSource(
             strings = {
                 "peer-transport-security: {auto-tls: x}  ;peer-auto-tls: bad value \"x\" (from key"
-                        + " peer-transport-security.auto-tls in FILE); allowed: true or false",
+                        + " peer-transport-security.auto-tls in FILE, line 1); allowed: true or false",
                 "max-txn-ops: many                       ;max-txn-ops: bad value \"many\" (from key"
-                        + " max-txn-ops in FILE); allowed: a whole number from 1 to 2147483647",
+                        + " max-txn-ops in FILE, line 1); allowed: a whole number from 1 to 2147483647",
                 "just words                              ;FILE: expected lines like \"name:"
                         + " node1\""
             })

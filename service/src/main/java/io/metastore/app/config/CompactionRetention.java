@@ -15,7 +15,7 @@ final class CompactionRetention {
      * A bare number is of hours or of revisions. Everything else is a duration; by revision it
      * counts, as in etcd, in nanoseconds, which practically turns compaction off.
      *
-     * @throws SettingException with etcd's text when it is neither
+     * @throws SettingException when it is neither
      */
     static AutoCompactionSettings parse(String mode, String text) {
         boolean periodic = mode.equals("periodic");
@@ -44,10 +44,10 @@ final class CompactionRetention {
         try {
             duration = GoDuration.parse(text);
         } catch (IllegalArgumentException malformed) {
-            boolean unitMissing = text.matches("[+-]?\\d.*") && !text.matches(".*[a-zµ]$");
             throw new SettingException(
-                    "error parsing CompactionRetention: time: %s duration \"%s\""
-                            .formatted(unitMissing ? "missing unit in" : "invalid", text));
+                    ("auto-compaction-retention: bad value \"%s\"; allowed: a whole number of hours"
+                                    + " or revisions, or a duration such as 30m or 24h")
+                            .formatted(text));
         }
         if (duration.isNegative()) {
             throw new SettingException(

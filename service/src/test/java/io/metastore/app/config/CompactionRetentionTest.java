@@ -30,20 +30,16 @@ final class CompactionRetentionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "abc, time: invalid duration \"abc\"",
-        "-1, time: missing unit in duration \"-1\"",
-        "1.5, time: missing unit in duration \"1.5\"",
-        "1h30, time: missing unit in duration \"1h30\""
-    })
-    void what_is_neither_is_refused_with_the_text_of_etcd(String text, String reason) {
+    @CsvSource({"abc", "-1", "1.5", "1h30", "1d"})
+    void what_is_neither_is_rejected_with_what_is_allowed(String text) {
         for (Mode mode : Mode.values()) {
             assertThatThrownBy(
                             () ->
                                     CompactionRetention.parse(
                                             mode.name().toLowerCase(Locale.ROOT), text))
                     .isInstanceOf(SettingException.class)
-                    .hasMessage("error parsing CompactionRetention: " + reason);
+                    .hasMessageStartingWith(
+                            "auto-compaction-retention: bad value \"%s\"; allowed: ", text);
         }
     }
 

@@ -16,7 +16,7 @@ final class ConfigurationPage {
 
             1. A configuration file, given with `--config-file`, `METASTORE_CONFIG_FILE` or `ETCD_CONFIG_FILE`. It replaces
                all other sources. Its keys are the setting names below. TLS keys belong in `client-transport-security` and
-               `peer-transport-security`. Durations are whole nanoseconds or text such as `5s`. etcd's sample file works unchanged.
+               `peer-transport-security`. etcd's sample file works unchanged. See [The configuration file](#the-configuration-file).
             2. Flags: `--name value` or `--name=value`, with one or two dashes. A boolean flag is `--name` or `--name=false`.
             3. System properties: `metastore.<name>`.
             4. Environment variables `METASTORE_<NAME>`, with underscores instead of dashes.
@@ -25,6 +25,19 @@ final class ConfigurationPage {
             An empty value counts as not set. The server exits with code 2 if it finds an unknown flag, an unknown
             `METASTORE_*` variable or an invalid value. For an unknown `ETCD_*` variable or an unknown key in the file it
             only logs a warning. It ignores the variables that Kubernetes sets for services named `metastore` or `etcd`.
+
+            ## The configuration file
+
+            The file is one document in YAML or JSON, in UTF-8 or UTF-16. If a key occurs twice, the last one counts. The
+            type of a setting decides how its value is read:
+
+            | Type | Values |
+            |---|---|
+            | Text, path, choice | As written: `01`, `no` and `2026-12-25` stay these texts. `null` and `~` mean not set, unless they are in quotes |
+            | List | Text with commas, or a list of YAML |
+            | True or false | Also `yes`, `no`, `on` and `off` |
+            | Whole number | Also `1_000`, `0x10` and `8.589934592e+09`. A leading zero means octal, as in etcd |
+            | Duration | With a unit, such as `30s`. A number alone is nanoseconds, as in etcd. MetaStore's own settings reject such a number from 1 to 999999, because `shutdown-timeout: 30` is not meant as 30 nanoseconds |
 
             ## Short forms
 

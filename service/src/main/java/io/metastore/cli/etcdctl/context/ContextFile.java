@@ -2,6 +2,7 @@ package io.metastore.cli.etcdctl.context;
 
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.tool.YamlFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,12 +10,11 @@ import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
-import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
-import org.yaml.snakeyaml.error.YAMLException;
 
 /** The file with the contexts of a user. It contains no passwords. */
 record ContextFile(Path path) {
@@ -39,25 +39,44 @@ record ContextFile(Path path) {
             return new Contexts("", Map.of());
         }
         try {
-            Object root =
-                    new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(path));
-            Map<?, ?> fields = root == null ? Map.of() : (Map<?, ?>) root;
+            Map<?, ?> fields = section(YamlFile.read(path), "the file");
             Map<String, Map<String, String>> all = new HashMap<>();
-            if (fields.get(CONTEXTS) instanceof Map<?, ?> contexts) {
-                contexts.forEach(
-                        (name, flags) -> all.put(String.valueOf(name), texts((Map<?, ?>) flags)));
+            for (var context : section(YamlFile.get(fields, CONTEXTS), CONTEXTS).entrySet()) {
+                String name = text(context.getKey(), "the name of a context");
+                all.put(name, texts(section(context.getValue(), name)));
             }
-            Object current = fields.get(CURRENT);
-            return new Contexts(current == null ? "" : String.valueOf(current), all);
-        } catch (IOException | YAMLException | ClassCastException e) {
+            return new Contexts(text(YamlFile.get(fields, CURRENT), CURRENT), all);
+        } catch (IOException e) {
             throw failed("read", e);
         }
     }
 
-    private static Map<String, String> texts(Map<?, ?> flags) {
+    private static Map<?, ?> section(@Nullable Object value, String name) throws IOException {
+        if (value == null) {
+            return Map.of();
+        }
+        if (value instanceof Map<?, ?> section) {
+            return section;
+        }
+        throw new IOException(name + " must contain lines like \"key: value\"");
+    }
+
+    private static Map<String, String> texts(Map<?, ?> flags) throws IOException {
         Map<String, String> texts = new LinkedHashMap<>();
-        flags.forEach((name, value) -> texts.put(String.valueOf(name), String.valueOf(value)));
+        for (var flag : flags.entrySet()) {
+            String name = text(flag.getKey(), "the name of a flag");
+            if (flag.getValue() != null) {
+                texts.put(name, text(flag.getValue(), name));
+            }
+        }
         return texts;
+    }
+
+    private static String text(@Nullable Object value, String name) throws IOException {
+        if (value == null || value instanceof YamlFile.Scalar) {
+            return Objects.toString(value, "");
+        }
+        throw new IOException(name + " must be one value; separate several parts with commas");
     }
 
     void write(Contexts contexts) {
