@@ -274,7 +274,9 @@ final class ArchitectureTest {
                             resideInAPackage("io.metastore..")
                                     .and(
                                             resideOutsideOfPackages(
-                                                    "io.metastore.tls..", "io.metastore.log..")));
+                                                    "io.metastore.tls..",
+                                                    "io.metastore.log..",
+                                                    "io.metastore.disk..")));
 
     @ArchTest
     static final ArchRule only_storage_names_rocksdb =

@@ -2,7 +2,7 @@ package io.metastore.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -12,6 +12,8 @@ import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -28,22 +30,33 @@ import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
  * @param path the file, for error messages
  * @param objects what the library made of each section
  */
-record PemFile(Path path, List<Object> objects) {
-    PemFile {
+public record PemFile(Path path, List<Object> objects) {
+    /** The first byte of a revocation list in DER format. */
+    private static final byte DER_SEQUENCE = 0x30;
+
+    public PemFile {
         objects = List.copyOf(objects);
     }
 
-    static PemFile parse(Path path, byte[] content) {
+    /**
+     * Skips sections of unknown types.
+     *
+     * @throws UnusableCertificateException naming the line of a malformed section
+     */
+    public static PemFile parse(Path path, byte[] content) {
         List<Object> objects = new ArrayList<>();
-        try (var parser =
-                new PEMParser(
-                        new InputStreamReader(
-                                new ByteArrayInputStream(content), StandardCharsets.UTF_8))) {
-            for (Object next = parser.readObject(); next != null; next = parser.readObject()) {
-                objects.add(next);
+        for (PemSection section : PemSection.all(path, content)) {
+            try (var parser = new PEMParser(new StringReader(section.text()))) {
+                if (parser.getSupportedTypes().contains(section.label())) {
+                    Optional.ofNullable(parser.readObject()).ifPresent(objects::add);
+                }
+            } catch (IOException | IllegalArgumentException | IllegalStateException malformed) {
+                throw unusable(
+                        path,
+                        "is not a valid PEM file: the section in line %d is damaged"
+                                .formatted(section.line()),
+                        malformed);
             }
-        } catch (IOException | IllegalArgumentException malformed) {
-            throw unusable(path, "is not a valid PEM file", malformed);
         }
         return new PemFile(path, objects);
     }
@@ -95,10 +108,12 @@ record PemFile(Path path, List<Object> objects) {
 
     /** Revocation lists in PEM or, as etcd expects them, in DER format. */
     static List<X509CRL> revocations(Path path, byte[] content) {
+        boolean binary = content.length > 0 && content[0] == DER_SEQUENCE;
+        byte[] encoded = binary ? content : revocationSections(path, content);
         try {
             List<X509CRL> lists =
                     CertificateFactory.getInstance("X.509")
-                            .generateCRLs(new ByteArrayInputStream(content))
+                            .generateCRLs(new ByteArrayInputStream(encoded))
                             .stream()
                             .map(X509CRL.class::cast)
                             .toList();
@@ -109,6 +124,14 @@ record PemFile(Path path, List<Object> objects) {
         } catch (GeneralSecurityException malformed) {
             throw unusable(path, "is not a valid revocation list", malformed);
         }
+    }
+
+    private static byte[] revocationSections(Path path, byte[] content) {
+        return PemSection.all(path, content).stream()
+                .filter(section -> section.label().matches(".*CRL|PKCS7"))
+                .map(PemSection::text)
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     private static UnusableCertificateException unusable(Path path, String why, Exception cause) {

@@ -3,6 +3,8 @@ package io.metastore.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.metastore.SavedAs;
+import java.io.ByteArrayOutputStream;
 import java.io.StringWriter;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import javax.crypto.EncryptedPrivateKeyInfo;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.X509v2CRLBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Keys in the forms that openssl, cfssl and cert-manager write. */
 final class KeyFormatsTest {
@@ -92,6 +96,58 @@ final class KeyFormatsTest {
 
         assertThatThrownBy(() -> PemFile.parse(Path.of("a.key"), text).key())
                 .hasMessage("a.key has a password; only keys without one can be used");
+    }
+
+    private static String certificate() throws Exception {
+        return pem(
+                selfSigned(
+                        KeyPairGenerator.getInstance("EC").generateKeyPair(), "SHA256withECDSA"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void joined_files_are_read_however_they_are_saved(SavedAs form) throws Exception {
+        var joined = new ByteArrayOutputStream();
+        joined.writeBytes(form.bytes(certificate()));
+        joined.writeBytes(form.bytes(certificate()));
+
+        assertThat(PemFile.parse(Path.of("ca.crt"), joined.toByteArray()).certificates())
+                .hasSize(2);
+    }
+
+    @Test
+    void unknown_sections_and_comments_are_skipped() throws Exception {
+        String text =
+                "friendlyName: Zürich\n"
+                        + pem(new PemObject("DH PARAMETERS", new byte[] {1}))
+                        + certificate().replaceAll("(?m)^", "# ")
+                        + certificate().indent(2);
+        byte[] content = text.getBytes(StandardCharsets.ISO_8859_1);
+
+        assertThat(PemFile.parse(Path.of("ca.crt"), content).certificates()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-----END.*, has no END line", "(?m)^MI, is damaged"})
+    void a_broken_section_is_rejected_with_its_line(String lost, String cause) throws Exception {
+        String text = "\n" + certificate().replaceFirst(lost, "") + certificate();
+        byte[] content = text.getBytes(StandardCharsets.UTF_8);
+
+        assertThatThrownBy(() -> PemFile.parse(Path.of("ca.crt"), content))
+                .hasMessage("ca.crt is not a valid PEM file: the section in line 2 " + cause);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_revocation_list_is_read_as_text_and_as_bytes(SavedAs form) throws Exception {
+        var key = KeyPairGenerator.getInstance("EC").generateKeyPair().getPrivate();
+        var list =
+                new X509v2CRLBuilder(new X500Name("CN=ca"), Date.from(Instant.now()))
+                        .build(new JcaContentSignerBuilder("SHA256withECDSA").build(key));
+        Path file = Path.of("ca.crl");
+
+        assertThat(PemFile.revocations(file, form.bytes(pem(list) + certificate())))
+                .isEqualTo(PemFile.revocations(file, list.getEncoded()));
     }
 
     private static Object selfSigned(KeyPair keys, String signature) throws Exception {

@@ -95,10 +95,10 @@ public final class GrpcConnection implements Connection {
         try {
             if (options.tls().isPresent()) {
                 ConnectionOptions.Tls tls = options.tls().get();
-                credentials.trustManager(tls.trusted().toFile());
+                credentials.trustManager(PemInput.of(tls.trusted()));
                 if (tls.own().isPresent()) {
                     ConnectionOptions.KeyPair own = tls.own().get();
-                    credentials.keyManager(own.certificate().toFile(), own.key().toFile());
+                    credentials.keyManager(PemInput.of(own.certificate()), PemInput.of(own.key()));
                 }
             }
             List<Endpoint> unusual =

@@ -3,6 +3,7 @@ package io.metastore.client.grpc;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,8 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class UnusualNameTrustTest {
     /** Self-signed, for etcd_a and *.stack_net. */
@@ -47,6 +50,17 @@ final class UnusualNameTrustTest {
         assertThatThrownBy(() -> verify("etcd_a", Optional.empty()))
                 .isInstanceOf(CertificateException.class)
                 .hasMessageContaining("PKIX");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void the_authorities_can_have_a_byte_order_mark(String encoding) throws Exception {
+        String text = "\uFEFF" + CERTIFICATE.replace("\n", "\r\n");
+        Path file = Files.writeString(directory.resolve("ca.crt"), text, Charset.forName(encoding));
+
+        verify("etcd_a", Optional.of(file));
+        // Reads the file, and connects only for a request.
+        new GrpcConnection(ConnectionOptions.of("https://127.0.0.1:1").withTrusted(file)).close();
     }
 
     private static void verify(String host, Optional<Path> trusted) throws Exception {

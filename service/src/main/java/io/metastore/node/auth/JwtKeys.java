@@ -1,11 +1,11 @@
 package io.metastore.node.auth;
 
+import io.metastore.tls.PemFile;
+import io.metastore.tls.UnusableCertificateException;
 import java.io.IOException;
-import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PublicKey;
-import java.util.ArrayList;
 import java.util.List;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
@@ -19,7 +19,6 @@ import org.bouncycastle.crypto.params.RSAPrivateCrtKeyParameters;
 import org.bouncycastle.crypto.util.PrivateKeyFactory;
 import org.bouncycastle.crypto.util.SubjectPublicKeyInfoFactory;
 import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /** Reads the keys of JSON Web Tokens from files in PEM format. */
@@ -73,13 +72,10 @@ final class JwtKeys {
     }
 
     private static List<Object> read(Path file) throws IOException {
-        List<Object> objects = new ArrayList<>();
-        try (Reader text = Files.newBufferedReader(file);
-                PEMParser parser = new PEMParser(text)) {
-            for (Object next = parser.readObject(); next != null; next = parser.readObject()) {
-                objects.add(next);
-            }
+        try {
+            return PemFile.parse(file, Files.readAllBytes(file)).objects();
+        } catch (UnusableCertificateException malformed) {
+            throw new IOException(malformed.getMessage(), malformed);
         }
-        return objects;
     }
 }
