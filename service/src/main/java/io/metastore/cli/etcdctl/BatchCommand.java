@@ -7,8 +7,8 @@ import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.kv.QuotedWords;
 import io.metastore.cli.tool.Reasons;
+import io.metastore.disk.UserText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,16 +36,13 @@ final class BatchCommand {
         // Flags such as --endpoints apply to every line that does not have its own.
         List<String> global = call.connectionFlags();
         int result = ExitCodes.OK;
-        for (String line : lines(Path.of(name))) {
-            List<String> words = QuotedWords.split(line);
-            if (words.isEmpty() || line.startsWith("#")) {
-                continue;
-            }
+        for (Line line : commands(Path.of(name))) {
             List<String> command = new ArrayList<>(global);
-            command.addAll(words);
+            command.addAll(line.words());
             int code = runner.applyAsInt(command);
             if (code != ExitCodes.OK) {
-                call.terminal().note("failed: " + line);
+                call.terminal()
+                        .note("%s, line %d failed: %s".formatted(name, line.number(), line.text()));
                 result = code;
                 if (!call.arguments().isOn("keep-going")) {
                     return result;
@@ -55,9 +52,20 @@ final class BatchCommand {
         return result;
     }
 
-    private static List<String> lines(Path file) {
-        try {
-            return Files.readAllLines(file);
+    private record Line(long number, String text, List<String> words) {}
+
+    /** Reads the whole file, so that no command runs if a line is unreadable. */
+    private static List<Line> commands(Path file) {
+        try (UserText text = UserText.open(file)) {
+            List<Line> commands = new ArrayList<>();
+            for (String line = text.readLine(); line != null; line = text.readLine()) {
+                try {
+                    commands.add(new Line(text.line(), line, QuotedWords.ofCommand(line)));
+                } catch (CommandFailure invalid) {
+                    throw invalid.at(file.toString(), text.line());
+                }
+            }
+            return commands.stream().filter(line -> !line.words().isEmpty()).toList();
         } catch (IOException e) {
             throw new CommandFailure(ExitCodes.ERROR, "cannot read " + Reasons.of(file, e));
         }

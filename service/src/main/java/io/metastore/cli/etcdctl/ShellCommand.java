@@ -2,6 +2,7 @@ package io.metastore.cli.etcdctl;
 
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Terminal;
 import io.metastore.cli.etcdctl.kv.QuotedWords;
@@ -35,8 +36,7 @@ final class ShellCommand {
         call.signIn();
         while (true) {
             terminal.prompt("metastore> ");
-            String line = terminal.readLine();
-            List<String> words = line == null ? List.of("exit") : QuotedWords.split(line);
+            List<String> words = next(terminal);
             if (words.isEmpty()) {
                 continue;
             }
@@ -46,6 +46,20 @@ final class ShellCommand {
             List<String> command = new ArrayList<>(connection);
             command.addAll(words);
             var unused = runner.applyAsInt(command);
+        }
+    }
+
+    /** A person can correct the quotes of a line, but a script ends there. */
+    private static List<String> next(Terminal terminal) {
+        String line = terminal.readLine();
+        try {
+            return line == null ? List.of("exit") : QuotedWords.ofCommand(line);
+        } catch (CommandFailure invalid) {
+            if (!terminal.interaction().answers()) {
+                throw terminal.inLastLine(invalid);
+            }
+            terminal.note("Error: " + invalid.getMessage());
+            return List.of();
         }
     }
 }

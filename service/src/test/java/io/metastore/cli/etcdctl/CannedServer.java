@@ -56,6 +56,11 @@ final class CannedServer implements AutoCloseable {
         replies.put(method.contains(".") ? method : "etcdserverpb." + method, response);
     }
 
+    /** All requests in the order of their arrival. */
+    List<byte[]> requests() {
+        return List.copyOf(requests);
+    }
+
     /** The request that arrived last. */
     byte[] lastRequest() {
         return requests.get(requests.size() - 1);

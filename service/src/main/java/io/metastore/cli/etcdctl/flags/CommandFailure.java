@@ -22,6 +22,12 @@ public final class CommandFailure extends RuntimeException {
         return new CommandFailure(ExitCodes.BAD_ARGUMENTS, message);
     }
 
+    /** The same failure with the place in the user's input that has caused it. */
+    public CommandFailure at(String file, long line) {
+        return new CommandFailure(
+                exitCode, "%s, line %d: %s".formatted(file, line, getMessage()), getCause());
+    }
+
     public int exitCode() {
         return exitCode;
     }

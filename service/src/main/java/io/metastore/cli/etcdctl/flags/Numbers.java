@@ -1,9 +1,14 @@
 package io.metastore.cli.etcdctl.flags;
 
 import com.google.protobuf.ByteString;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 
 /** Reads numbers and reports errors in Go's words, which etcdctl passes on. */
 public final class Numbers {
+    /** A byte that is not text is this plus its value: half a character, which no text contains. */
+    private static final int BYTE_BASE = 0xDC00;
+
     private Numbers() {}
 
     /** Reads a decimal number of 64 bits. */
@@ -52,6 +57,26 @@ public final class Numbers {
 
     /** The bytes of an argument. */
     public static ByteString bytes(String argument) {
-        return ByteString.copyFromUtf8(argument);
+        var bytes = new ByteArrayOutputStream();
+        for (int character : argument.codePoints().toArray()) {
+            if (character >= BYTE_BASE && character <= BYTE_BASE + 0xFF) {
+                bytes.write(character - BYTE_BASE);
+            } else {
+                bytes.writeBytes(Character.toString(character).getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return ByteString.copyFrom(bytes.toByteArray());
+    }
+
+    /** The argument for which {@link #bytes} returns these bytes, even if they are not text. */
+    public static String argument(ByteString bytes) {
+        if (bytes.isValidUtf8()) {
+            return bytes.toStringUtf8();
+        }
+        var argument = new StringBuilder();
+        for (byte each : bytes.toByteArray()) {
+            argument.append((char) (each >= 0 ? each : BYTE_BASE + Byte.toUnsignedInt(each)));
+        }
+        return argument.toString();
     }
 }

@@ -1,11 +1,10 @@
 package io.metastore.cli.etcdctl.flags;
 
+import io.metastore.disk.UserText;
 import io.metastore.log.ControlCharacters;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
@@ -15,23 +14,35 @@ import org.jspecify.annotations.Nullable;
  * The streams and variables of a command. Keys and values are bytes, so the output is a stream of
  * bytes too.
  *
+ * @param in text that is read line by line, or the bytes of a value
  * @param out results
  * @param err errors, notes and questions
  */
 public record Terminal(
-        InputStream in,
+        UserText in,
         PrintStream out,
         PrintStream err,
         Map<String, String> environment,
         Interaction interaction) {
+    private static final UserText STANDARD_INPUT = new UserText(System.in);
+
     public Terminal {
         environment = Map.copyOf(environment);
+    }
+
+    public Terminal(
+            InputStream in,
+            PrintStream out,
+            PrintStream err,
+            Map<String, String> environment,
+            Interaction interaction) {
+        this(new UserText(in), out, err, environment, interaction);
     }
 
     /** The streams of this process, for people. */
     public static Terminal ofProcess(Map<String, String> environment) {
         return new Terminal(
-                System.in, System.out, System.err, environment, Interaction.ofProcess());
+                STANDARD_INPUT, System.out, System.err, environment, Interaction.ofProcess());
     }
 
     /** The same terminal for a program that must treat people like scripts. */
@@ -74,34 +85,38 @@ public record Terminal(
         return answer != null && answer.strip().toLowerCase(Locale.ROOT).matches("y|yes");
     }
 
-    /** Reads the whole input. */
+    /** Reads the rest of the input as bytes. */
     public byte[] readAll() {
         try {
-            return in.readAllBytes();
+            return in.rest();
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw unreadable(e);
         }
     }
 
-    /** Reads a line without its line feed, or null at the end of the input. */
+    /** Reads a line without its end, or null at the end of the input. */
     public @Nullable String readLine() {
-        var line = new ByteArrayOutputStream();
         try {
-            int next = in.read();
-            while (next >= 0 && next != '\n') {
-                line.write(next);
-                next = in.read();
-            }
-            return next < 0 ? null : line.toString(StandardCharsets.UTF_8);
+            return in.readLine();
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw unreadable(e);
         }
+    }
+
+    /** Adds the number of the line that was read last to a failure that it has caused. */
+    public CommandFailure inLastLine(CommandFailure failure) {
+        return failure.at("standard input", in.line());
+    }
+
+    private static CommandFailure unreadable(IOException cause) {
+        return new CommandFailure(
+                ExitCodes.INVALID_INPUT, "cannot read standard input: " + cause.getMessage());
     }
 
     /** Asks for a password, which a terminal does not show. */
     public String readPassword(String prompt) {
         var console = System.console();
-        if (console != null && in == System.in) {
+        if (console != null && in == STANDARD_INPUT) {
             char[] password = console.readPassword("%s", prompt);
             return password == null ? "" : new String(password);
         }

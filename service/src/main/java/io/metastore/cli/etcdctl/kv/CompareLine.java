@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** A comparison of a transaction, such as {@code mod("key") > "0"}. */
 final class CompareLine {
-    private static final String QUOTED = "\"((?:[^\"\\\\]|\\\\.)*)\"";
+    private static final String QUOTED = "(" + QuotedWords.DOUBLE_QUOTED + "|`[^`]*+`)";
     private static final Pattern TERM =
             Pattern.compile(
                     "(?:\\s*" + QUOTED + "(?:\\)\\s*(\\S+)(?:\\s+" + QUOTED + ")?)?)?.*",
@@ -29,14 +29,20 @@ final class CompareLine {
         boolean complete = term.matches() && term.group(3) != null;
         if (!complete) {
             throw invalid(
-                    "malformed comparison: %s; got %s(\"%s\") %s \"%s\""
-                            .formatted(line, target, part(term, 1), part(term, 2), part(term, 3)));
+                    "malformed comparison: %s; got %s(%s) %s %s"
+                            .formatted(
+                                    line,
+                                    target,
+                                    part(term, 1, "\"\""),
+                                    part(term, 2, ""),
+                                    "\"\""));
         }
+        QuotedWords.checkEnd(line, parenthesis + 1 + term.end(3));
         Compare.Builder compare =
                 Compare.newBuilder()
-                        .setKey(Numbers.bytes(QuotedWords.unescaped(term.group(1))))
+                        .setKey(Numbers.bytes(QuotedWords.unquoted(term.group(1))))
                         .setResult(result(line, term.group(2)));
-        String value = QuotedWords.unescaped(term.group(3));
+        String value = QuotedWords.unquoted(term.group(3));
         try {
             setTarget(compare, target, value, line);
         } catch (IllegalArgumentException noNumber) {
@@ -45,9 +51,9 @@ final class CompareLine {
         return compare.build();
     }
 
-    private static String part(Matcher term, int group) {
+    private static String part(Matcher term, int group, String missing) {
         String found = term.group(group);
-        return found == null ? "" : found;
+        return found == null ? missing : found;
     }
 
     private static CompareResult result(String line, String operator) {

@@ -12,13 +12,14 @@ import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Terminal;
 import io.metastore.cli.tool.Reasons;
+import io.metastore.disk.UserText;
 import io.metastore.rest.problem.ProblemException;
 import io.metastore.rest.txn.TxnInput;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Runs a transaction from standard input. It has three parts, each followed by an empty line:
@@ -62,9 +63,12 @@ public final class TxnCommand {
 
     private static TxnRequest read(Path file, Terminal terminal) {
         try {
-            boolean standardInput = file.toString().equals("-");
-            byte[] text = standardInput ? terminal.readAll() : Files.readAllBytes(file);
-            return TxnInput.parse(ByteString.copyFrom(text));
+            if (file.toString().equals("-")) {
+                return parse(terminal.in());
+            }
+            try (UserText text = UserText.open(file)) {
+                return parse(text);
+            }
         } catch (IOException e) {
             throw new CommandFailure(ExitCodes.ERROR, "cannot read " + Reasons.of(file, e));
         } catch (ProblemException invalid) {
@@ -73,39 +77,65 @@ public final class TxnCommand {
         }
     }
 
+    private static TxnRequest parse(UserText json) throws IOException {
+        return TxnInput.parse(ByteString.copyFromUtf8(String.join("\n", json.lines())));
+    }
+
     private static TxnRequest read(Invocation call) {
         Terminal terminal = call.terminal();
+        // People give up with Ctrl-D, but a file may lack its last line feed.
+        boolean fromFile =
+                !call.isEtcdctl()
+                        && !call.arguments().isOn("interactive")
+                        && !terminal.interaction().answers();
+        Supplier<ByteString> value =
+                () -> PutCommand.input(fromFile ? new byte[0] : terminal.readAll());
         TxnRequest.Builder txn = TxnRequest.newBuilder();
-        part(call, "compares:", line -> txn.addCompare(CompareLine.parse(line)));
-        part(
-                call,
-                "success requests (get, put, del):",
-                line -> txn.addSuccess(operation(line, terminal)));
-        part(
-                call,
-                "failure requests (get, put, del):",
-                line -> txn.addFailure(operation(line, terminal)));
+        if (!part(call, "compares:", line -> txn.addCompare(CompareLine.parse(line)))
+                || !part(
+                        call,
+                        "success requests (get, put, del):",
+                        line -> txn.addSuccess(operation(line, value)))) {
+            throw incomplete(call);
+        }
+        boolean ended =
+                part(
+                        call,
+                        "failure requests (get, put, del):",
+                        line -> txn.addFailure(operation(line, value)));
+        if (!ended && !fromFile) {
+            throw incomplete(call);
+        }
         return txn.build();
     }
 
-    /** Passes on each line up to the next empty one. */
-    private static void part(Invocation call, String prompt, Consumer<String> receiver) {
+    /** Passes on each line up to the next empty one. Returns false if the input ends before it. */
+    private static boolean part(Invocation call, String prompt, Consumer<String> receiver) {
+        Terminal terminal = call.terminal();
         if (call.arguments().isOn("interactive")) {
-            call.terminal().print(prompt + "\n");
+            terminal.print(prompt + "\n");
         }
-        while (true) {
-            String line = call.terminal().readLine();
-            if (line == null) {
-                throw new CommandFailure(ExitCodes.INVALID_INPUT, "EOF");
-            }
+        for (String line = terminal.readLine(); line != null; line = terminal.readLine()) {
             if (line.isBlank()) {
-                return;
+                return true;
             }
-            receiver.accept(line.strip());
+            try {
+                receiver.accept(line.strip());
+            } catch (CommandFailure invalid) {
+                throw call.isEtcdctl() ? invalid : terminal.inLastLine(invalid);
+            }
         }
+        return false;
     }
 
-    private static RequestOp operation(String line, Terminal terminal) {
+    private static CommandFailure incomplete(Invocation call) {
+        if (!call.isEtcdctl()) {
+            call.terminal().note("A transaction has three parts, each followed by an empty line.");
+        }
+        return new CommandFailure(ExitCodes.INVALID_INPUT, "EOF");
+    }
+
+    private static RequestOp operation(String line, Supplier<ByteString> value) {
         List<String> words = QuotedWords.split(line);
         if (words.size() < 2) {
             throw new CommandFailure(
@@ -118,10 +148,7 @@ public final class TxnCommand {
                     operation.setRequestRange(GetRequest.of(parse(rest, GetRequest.FLAGS))).build();
             case "put" ->
                     operation
-                            .setRequestPut(
-                                    PutCommand.request(
-                                            parse(rest, PutCommand.FLAGS),
-                                            () -> PutCommand.input(terminal.readAll())))
+                            .setRequestPut(PutCommand.request(parse(rest, PutCommand.FLAGS), value))
                             .build();
             case "del" ->
                     operation
