@@ -72,6 +72,11 @@ public final class JsonInput {
         }
     }
 
+    /** An object that the caller has parsed. */
+    public static JsonInput of(JsonNode object) {
+        return new JsonInput("", object);
+    }
+
     public static JsonInput parse(ByteString text) {
         try {
             return new JsonInput("", MAPPER.readTree(text.newInput()));

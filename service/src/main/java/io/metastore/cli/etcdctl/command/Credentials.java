@@ -4,6 +4,7 @@ import io.metastore.cli.etcdctl.flags.Arguments;
 import io.metastore.cli.etcdctl.flags.Terminal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.function.Supplier;
 
 /**
  * Who signs in.
@@ -14,6 +15,10 @@ import java.util.Base64;
 record Credentials(String user, String password, String token) {
     /** Reads the flags and asks for a missing password. */
     static Credentials of(Arguments arguments, Terminal terminal) {
+        return of(arguments, () -> terminal.readPassword("Password: "));
+    }
+
+    static Credentials of(Arguments arguments, Supplier<String> missingPassword) {
         String token = arguments.text("auth-jwt-token");
         String user = arguments.text("user");
         if (!token.isEmpty() || user.isEmpty()) {
@@ -25,7 +30,7 @@ record Credentials(String user, String password, String token) {
         }
         int colon = user.indexOf(':');
         return colon < 0
-                ? new Credentials(user, terminal.readPassword("Password: "), "")
+                ? new Credentials(user, missingPassword.get(), "")
                 : new Credentials(user.substring(0, colon), user.substring(colon + 1), "");
     }
 

@@ -130,6 +130,19 @@ public final class Invocation implements AutoCloseable {
         }
     }
 
+    /** For a command whose standard input is data, of which no line may become a password. */
+    public void neverAskForPassword() {
+        credentials =
+                Credentials.of(
+                        arguments,
+                        () -> {
+                            terminal.note(
+                                    "not signing in: this command cannot ask for the password; set"
+                                            + " ETCDCTL_PASSWORD");
+                            return "";
+                        });
+    }
+
     /** Asks for a missing password only once. */
     private Credentials credentials() {
         if (credentials == null) {

@@ -1,12 +1,6 @@
 package io.metastore.cli.etcdctl.transfer;
 
-import io.metastore.api.etcdserverpb.Compare;
-import io.metastore.api.etcdserverpb.Compare.CompareTarget;
-import io.metastore.api.etcdserverpb.KVGrpc;
-import io.metastore.api.etcdserverpb.PutRequest;
-import io.metastore.api.etcdserverpb.RequestOp;
-import io.metastore.api.etcdserverpb.ResponseOp;
-import io.metastore.api.etcdserverpb.TxnRequest;
+import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
@@ -15,13 +9,13 @@ import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
+import io.metastore.cli.etcdctl.output.GoJson;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Writes keys as lines of JSON and reads them again. */
 public final class FileCommands {
-    /** Keys in one transaction; less than the default limit of operations. */
-    private static final int KEYS_PER_TXN = 50;
-
     private FileCommands() {}
 
     public static Command exportKeys() {
@@ -38,11 +32,15 @@ public final class FileCommands {
         return Command.of(
                         "import",
                         "",
-                        "Writes the keys of an export from standard input. Existing keys stay"
-                                + " unchanged.",
+                        "Writes the keys of an export, also one of Consul, from standard input."
+                                + " Existing keys stay unchanged.",
                         FileCommands::read)
-                .with(Flag.bool("overwrite", "Replace the values of existing keys."))
-                .examples("import < config.json");
+                .with(
+                        Flag.bool("overwrite", "Replace the values of existing keys."),
+                        Flag.bool(
+                                "ignore-flags",
+                                "Import keys of Consul that have flags, without the flags."))
+                .examples("import < config.json", "import --ignore-flags < consul.json");
     }
 
     private static int write(Invocation call) {
@@ -53,11 +51,19 @@ public final class FileCommands {
         long count = 0;
         while (keys.hasNext()) {
             KeyValue key = keys.next();
-            call.terminal().print(new KeyLine(key.getKey(), key.getValue()).write());
+            call.terminal().print(line(key));
             count++;
         }
         call.terminal().note("%d keys of revision %d".formatted(count, keys.revision()));
         return ExitCodes.OK;
+    }
+
+    /** Texts are readable; other bytes are in {@code key64} and {@code value64} in base64. */
+    private static String line(KeyValue key) {
+        Map<String, ByteString> fields = new LinkedHashMap<>();
+        fields.put("key", key.getKey());
+        fields.put("value", key.getValue());
+        return GoJson.readableLine(fields);
     }
 
     private static int read(Invocation call) {
@@ -65,61 +71,11 @@ public final class FileCommands {
                 .words(
                         count -> count == 0,
                         "import reads its standard input, as in: import < config.json");
-        boolean overwrite = call.arguments().isOn("overwrite");
-        TxnRequest.Builder batch = TxnRequest.newBuilder();
-        long written = 0;
-        long total = 0;
-        for (String line = call.terminal().readLine();
-                line != null;
-                line = call.terminal().readLine()) {
-            if (line.isBlank()) {
-                continue;
-            }
-            batch.addSuccess(operation(KeyLine.read(line), overwrite));
-            total++;
-            if (batch.getSuccessCount() == KEYS_PER_TXN) {
-                written += send(call, batch);
-                batch.clear();
-            }
+        if (!call.terminal().interaction().answers()) {
+            call.neverAskForPassword();
         }
-        written += send(call, batch);
-        call.terminal()
-                .note("%d keys written, %d existed already".formatted(written, total - written));
+        var keys = new ExportedKeys(call.terminal().in(), call.arguments().isOn("ignore-flags"));
+        new KeyImport(call, call.arguments().isOn("overwrite")).run(keys);
         return ExitCodes.OK;
-    }
-
-    /** A separate transaction for each key, so that existing keys do not stop the others. */
-    private static RequestOp operation(KeyLine line, boolean overwrite) {
-        TxnRequest.Builder one =
-                TxnRequest.newBuilder()
-                        .addSuccess(
-                                RequestOp.newBuilder()
-                                        .setRequestPut(
-                                                PutRequest.newBuilder()
-                                                        .setKey(line.key())
-                                                        .setValue(line.value())));
-        if (!overwrite) {
-            one.addCompare(
-                    Compare.newBuilder()
-                            .setKey(line.key())
-                            .setTarget(CompareTarget.CREATE)
-                            .setCreateRevision(0));
-        }
-        return RequestOp.newBuilder().setRequestTxn(one).build();
-    }
-
-    private static long send(Invocation call, TxnRequest.Builder batch) {
-        if (batch.getSuccessCount() == 0) {
-            return 0;
-        }
-        return call
-                .client()
-                .stub(KVGrpc::newBlockingStub)
-                .txn(batch.build())
-                .getResponsesList()
-                .stream()
-                .map(ResponseOp::getResponseTxn)
-                .filter(response -> response.getSucceeded())
-                .count();
     }
 }

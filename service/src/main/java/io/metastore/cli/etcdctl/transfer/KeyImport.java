@@ -1,0 +1,177 @@
+package io.metastore.cli.etcdctl.transfer;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.EtcdError;
+import io.metastore.api.etcdserverpb.Compare;
+import io.metastore.api.etcdserverpb.Compare.CompareTarget;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.PutRequest;
+import io.metastore.api.etcdserverpb.RequestOp;
+import io.metastore.api.etcdserverpb.ResponseOp;
+import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.etcdserverpb.TxnResponse;
+import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
+import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.etcdctl.output.GoQuote;
+import io.metastore.cli.etcdctl.transfer.ExportedKeys.Entry;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Writes the keys of an export in their order, and tells how far it has come. Reads far ahead, so
+ * that a mistake in a file of the usual size is found before anything is written.
+ */
+final class KeyImport {
+    private static final int AHEAD_KEYS_MAX = 100_000;
+    private static final int AHEAD_BYTES_MAX = 16 << 20;
+
+    /** Limits of one transaction, well below the default ones of members. */
+    private static final int TXN_KEYS_MAX = 50;
+
+    private static final int TXN_BYTES_MAX = 512 << 10;
+    private static final int KEY_SHOWN_BYTES_MAX = 100;
+
+    /** After any other failure, the transaction may have been applied. */
+    private static final Set<Status.Code> REJECTIONS =
+            Set.of(
+                    Status.Code.INVALID_ARGUMENT,
+                    Status.Code.PERMISSION_DENIED,
+                    Status.Code.UNAUTHENTICATED,
+                    Status.Code.RESOURCE_EXHAUSTED);
+
+    private final Invocation call;
+    private final boolean overwrite;
+    private final Map<ByteString, Entry> ahead = new LinkedHashMap<>();
+    private long aheadBytes;
+    private long written;
+    private long existing;
+    private String lastImported = "";
+    private String failed = "";
+
+    KeyImport(Invocation call, boolean overwrite) {
+        this.call = call;
+        this.overwrite = overwrite;
+    }
+
+    void run(ExportedKeys keys) {
+        try {
+            keys.forEach(this::add);
+            writeAhead();
+        } catch (CommandFailure | StatusRuntimeException e) {
+            call.terminal().note(counts() + lastImported + failed);
+            throw e;
+        }
+        call.terminal().note(counts());
+    }
+
+    private String counts() {
+        return "%d keys written, %d existed already".formatted(written, existing);
+    }
+
+    private void add(Entry entry) {
+        Entry earlier = ahead.remove(entry.key());
+        if (earlier != null && !overwrite && !earlier.value().equals(entry.value())) {
+            throw new CommandFailure(
+                            ExitCodes.INVALID_INPUT,
+                            "the key %s has another value in line %d; --overwrite takes the last one"
+                                    .formatted(shown(entry), earlier.line()))
+                    .at(ExportedKeys.SOURCE, entry.line());
+        }
+        ahead.put(entry.key(), entry);
+        aheadBytes += entry.bytes();
+        if (ahead.size() >= AHEAD_KEYS_MAX || aheadBytes >= AHEAD_BYTES_MAX) {
+            writeAhead();
+        }
+    }
+
+    private void writeAhead() {
+        List<Entry> batch = new ArrayList<>();
+        long bytes = 0;
+        for (Entry entry : ahead.values()) {
+            if (batch.size() == TXN_KEYS_MAX || bytes + entry.bytes() > TXN_BYTES_MAX) {
+                write(batch);
+                batch.clear();
+                bytes = 0;
+            }
+            batch.add(entry);
+            bytes += entry.bytes();
+        }
+        write(batch);
+        ahead.clear();
+        aheadBytes = 0;
+    }
+
+    /** Divides the batch if the member has lower limits. */
+    private void write(List<Entry> batch) {
+        if (batch.isEmpty()) {
+            return;
+        }
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        batch.forEach(entry -> txn.addSuccess(operation(entry)));
+        var member = call.client().stub(KVGrpc::newBlockingStub);
+        try {
+            count(batch, member.txn(txn.build()));
+        } catch (StatusRuntimeException e) {
+            if (batch.size() == 1 || !exceedsLimit(e.getStatus())) {
+                failed = failure(batch, e.getStatus());
+                throw e;
+            }
+            write(batch.subList(0, batch.size() / 2));
+            write(batch.subList(batch.size() / 2, batch.size()));
+        }
+    }
+
+    /** A separate transaction for each key, so that existing keys do not stop the others. */
+    private RequestOp operation(Entry entry) {
+        var put = PutRequest.newBuilder().setKey(entry.key()).setValue(entry.value());
+        var one = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put));
+        if (!overwrite) {
+            one.addCompare(
+                    Compare.newBuilder()
+                            .setKey(entry.key())
+                            .setTarget(CompareTarget.CREATE)
+                            .setCreateRevision(0));
+        }
+        return RequestOp.newBuilder().setRequestTxn(one).build();
+    }
+
+    private void count(List<Entry> batch, TxnResponse response) {
+        long succeeded =
+                response.getResponsesList().stream()
+                        .map(ResponseOp::getResponseTxn)
+                        .filter(TxnResponse::getSucceeded)
+                        .count();
+        written += succeeded;
+        existing += batch.size() - succeeded;
+        lastImported = ", up to " + place(batch.get(batch.size() - 1));
+    }
+
+    private static boolean exceedsLimit(Status status) {
+        return EtcdError.REQUEST_TOO_LARGE.message().equals(status.getDescription())
+                || EtcdError.TOO_MANY_OPS.message().equals(status.getDescription());
+    }
+
+    private static String failure(List<Entry> batch, Status status) {
+        String keys =
+                batch.size() == 1
+                        ? place(batch.get(0))
+                        : "the %d keys from %s on".formatted(batch.size(), place(batch.get(0)));
+        return REJECTIONS.contains(status.getCode())
+                ? "; the member rejected " + keys
+                : "; %s may or may not have been written".formatted(keys);
+    }
+
+    private static String place(Entry entry) {
+        return "%s in line %d".formatted(shown(entry), entry.line());
+    }
+
+    private static String shown(Entry entry) {
+        return GoQuote.beginning(entry.key(), KEY_SHOWN_BYTES_MAX);
+    }
+}
