@@ -201,6 +201,7 @@ export default {
   'keys.exportTooLarge': 'The keys are larger than 256 MiB. Use the command instead.',
   'keys.importHint': 'Writes the keys of an exported file. Existing keys stay unchanged.',
   'keys.importAction': 'Import',
+  'keys.importEncoding': 'The file is not in UTF-8 or UTF-16. Its first keys may have been written.',
   'keys.importLine': 'Line {number} is not a key with a value. The lines before it may have been written.',
   'keys.file': 'File',
   'keys.overwrite': 'Replace existing keys',

@@ -196,6 +196,7 @@ export default {
   'keys.exportTooLarge': '键的总大小超过 256 MiB。请改用命令。',
   'keys.importHint': '写入导出文件中的键。已有的键保持不变。',
   'keys.importAction': '导入',
+  'keys.importEncoding': '文件不是 UTF-8 或 UTF-16 编码。开头的键可能已写入。',
   'keys.importLine': '第 {number} 行不是带值的键。之前的行可能已写入。',
   'keys.file': '文件',
   'keys.overwrite': '替换已有的键',

@@ -4,7 +4,7 @@ import {sentences, t} from '../../i18n/text.js';
 import {toEntry} from '../../parts/bytes.js';
 import {AsCommand} from '../../parts/command.js';
 import {Confirm} from '../../parts/dialog.js';
-import {eachLine, readKeyLine} from './key-lines.js';
+import {EncodingError, eachLine, encodingOf, readKeyLine} from './key-lines.js';
 
 /** Limits of one transaction, well below those of the store. */
 const KEYS_MAX = 50;
@@ -22,7 +22,6 @@ async function write(file, overwrite, onProgress) {
   const done = {written: 0, existing: 0};
   let batch = [];
   let size = 0;
-  let lines = 0;
   const send = async () => {
     if (batch.length === 0) return;
     const {data} = await post('api/v1/txn', {success: batch});
@@ -33,9 +32,8 @@ async function write(file, overwrite, onProgress) {
     size = 0;
     onProgress({...done});
   };
-  await eachLine(file.stream(), async line => {
-    lines++;
-    const entry = readLine(line, lines);
+  await eachLineOfFile(file, async (line, number) => {
+    const entry = readLine(line, number);
     const bytes = entry.key.length + entry.value.length;
     if (batch.length === KEYS_MAX || size + bytes > BYTES_MAX) await send();
     batch.push(operation(entry, overwrite));
@@ -43,6 +41,15 @@ async function write(file, overwrite, onProgress) {
   });
   await send();
   return done;
+}
+
+async function eachLineOfFile(file, onLine) {
+  try {
+    await eachLine(file.stream(), onLine, await encodingOf(file));
+  } catch (failure) {
+    if (!(failure instanceof EncodingError)) throw failure;
+    throw new Problem({code: 'INVALID_ARGUMENT', detail: t('keys.importEncoding')});
+  }
 }
 
 function readLine(line, number) {

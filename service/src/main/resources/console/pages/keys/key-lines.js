@@ -16,16 +16,37 @@ export function readKeyLine(line) {
   return {key: fromEntry(fields), value: fromEntry(fields, 'value')};
 }
 
-/** Calls back for each line of a stream; ends when the callback returns false. */
-export async function eachLine(stream, onLine) {
-  const reader = stream.pipeThrough(new TextDecoderStream()).getReader();
+/** The encoding that the byte order mark of a file names. @param {Blob} file */
+export async function encodingOf(file) {
+  const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
+  if (first === 0xff && second === 0xfe) return 'utf-16le';
+  return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
+}
+
+/** The bytes of a stream are not text in its encoding. */
+export class EncodingError extends Error {}
+
+/**
+ * Calls back for each line of a stream that is not blank, with its number.
+ * @throws {EncodingError}
+ */
+export async function eachLine(stream, onLine, encoding = 'utf-8') {
+  const reader = stream.getReader();
+  const decoder = new TextDecoder(encoding, {fatal: true});
   let rest = '';
+  let number = 0;
   for (;;) {
     const {value, done} = await reader.read();
-    const lines = (rest + (value ?? '')).split('\n');
+    try {
+      rest += decoder.decode(value, {stream: !done});
+    } catch {
+      throw new EncodingError();
+    }
+    const lines = rest.split('\n');
     rest = done ? '' : lines.pop();
     for (const line of lines) {
-      if (line.trim() !== '') await onLine(line);
+      number++;
+      if (line.trim() !== '') await onLine(line.trim(), number);
     }
     if (done) return;
   }
