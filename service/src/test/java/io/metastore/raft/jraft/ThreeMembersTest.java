@@ -198,6 +198,35 @@ class ThreeMembersTest {
     }
 
     @Test
+    void a_snapshot_replaces_the_longer_log_of_a_leader_that_lost() {
+        try (var group = group()) {
+            TestMember lost = group.leader();
+            lost.commit("first");
+            List<TestMember> others = group.others(lost);
+            others.forEach(follower -> awaitEntries(follower, List.of("first")));
+            others.forEach(TestMember::close);
+            for (int i = 0; i < 500; i++) {
+                lost.propose("discarded");
+            }
+            Eventually.until("a long log", () -> lost.consensus().status().lastLogIndex() > 500);
+            lost.close();
+            others.forEach(TestMember::restart);
+            TestMember leader = TestGroup.leaderOf(others);
+            commitAndTruncate(leader, others);
+
+            lost.restart();
+
+            leader.commit("last");
+            awaitEntries(lost, leader.machine().entries());
+            assertThat(lost.machine().snapshotsLoaded()).isOne();
+            lost.close();
+            lost.restart();
+            awaitEntries(lost, leader.machine().entries());
+            assertThat(lost.machine().entries()).doesNotContain("discarded");
+        }
+    }
+
+    @Test
     void entries_after_a_snapshot_are_kept_while_a_member_loads_it() {
         try (var group = group()) {
             TestMember slow = group.others(group.leader()).get(0);
