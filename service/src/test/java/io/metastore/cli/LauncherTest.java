@@ -286,4 +286,17 @@ class LauncherTest {
         assertThat(calls("server")).isEmpty();
         assertThat(said).contains("is Java 11.0.2+9; 17 or newer is required");
     }
+
+    /**
+     * A member recognizes a full disk by the message. An editor that a command starts is spared.
+     */
+    @Test
+    void only_for_a_member_the_messages_of_the_system_are_not_translated() throws Exception {
+        archiveOf(BUILD, "metastore.jsa");
+        Files.writeString(javaHome.resolve("bin/java"), "#!/bin/sh\nprintf %s \"$LANGUAGE\"\n");
+        calls("server");
+        assertThat(said).isEqualTo("C");
+        calls("edit", "key");
+        assertThat(said).isEqualTo(System.getenv().getOrDefault("LANGUAGE", ""));
+    }
 }
