@@ -12,6 +12,8 @@ import io.metastore.datadir.CheckReport;
 import io.metastore.datadir.CheckReport.Part;
 import io.metastore.datadir.DataDirectoryCheck;
 import io.metastore.datadir.DataDirectoryException;
+import io.metastore.disk.NativeLibraryException;
+import io.metastore.disk.UnpackedLibrary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +48,9 @@ final class CheckCommand implements Callable<Integer> {
 
     @Mixin private ProgressOption progress = new ProgressOption();
 
-    @Parameters(paramLabel = "DATA_DIR", description = "The server's --data-dir.")
+    @Parameters(
+            paramLabel = "DATA_DIR",
+            description = "The server's --data-dir, or its --wal-dir if it has one.")
     private Path directory = Path.of("");
 
     @Option(
@@ -81,8 +85,9 @@ final class CheckCommand implements Callable<Integer> {
 
     private CheckReport check() {
         try (var shown = progress.begin(context, "rows")) {
+            UnpackedLibrary.loadRocksDb();
             return new DataDirectoryCheck(directory, temporary, shown::at).run();
-        } catch (DataDirectoryException e) {
+        } catch (DataDirectoryException | NativeLibraryException e) {
             throw new ToolFailure(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new ToolFailure("cannot check " + directory + ": " + Reasons.of(e), e);

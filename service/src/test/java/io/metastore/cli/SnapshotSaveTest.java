@@ -12,6 +12,7 @@ import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.disk.Modes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -77,6 +78,15 @@ class SnapshotSaveTest {
         assertThat(directory.resolve("saved.db.part")).doesNotExist();
         assertThat(tool.out()).isEqualTo("Snapshot saved at " + file + "\nServer version 3.7.0\n");
         assertThat(tool.err()).isEmpty();
+    }
+
+    @Test
+    void only_its_owner_can_read_a_snapshot_even_if_an_open_part_was_left() throws IOException {
+        Path left = Modes.set(Files.createFile(directory.resolve("saved.db.part")), "666");
+        Path opened = Files.createLink(directory.resolve("opened"), left);
+        assertThat(save()).isZero();
+        assertThat(Modes.of(file)).isEqualTo("600");
+        assertThat(opened).isEmptyFile();
     }
 
     @Test

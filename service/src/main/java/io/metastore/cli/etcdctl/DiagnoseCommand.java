@@ -6,8 +6,9 @@ import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.tool.Reasons;
+import io.metastore.disk.PrivateFiles;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.channels.Channels;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -36,7 +37,9 @@ final class DiagnoseCommand {
                 call.arguments().words(count -> count <= 1, "diagnose takes at most one file");
         Path file = Path.of(words.isEmpty() ? "metastore-diagnose.zip" : words.get(0));
         String log = call.arguments().text(LOG);
-        try (var report = new DiagnoseReport(Files.newOutputStream(file), call, program)) {
+        try (var report =
+                new DiagnoseReport(
+                        Channels.newOutputStream(PrivateFiles.create(file)), call, program)) {
             report.cluster();
             report.members();
             if (!log.isEmpty()) {

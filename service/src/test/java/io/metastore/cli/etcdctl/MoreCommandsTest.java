@@ -13,6 +13,7 @@ import io.metastore.api.etcdserverpb.PutResponse;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
+import io.metastore.disk.Modes;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,6 +130,7 @@ class MoreCommandsTest {
 
         assertThat(script.run("diagnose", file.toString(), "--log", log.toString())).isZero();
 
+        assertThat(Modes.of(file)).isEqualTo("600");
         String host = server.endpoint().replace(':', '_');
         try (var report = FileSystems.newFileSystem(file)) {
             assertThat(Files.readString(report.getPath("endpoint-status.json"))).contains("3.7.0");

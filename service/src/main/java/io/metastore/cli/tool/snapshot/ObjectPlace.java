@@ -2,13 +2,12 @@ package io.metastore.cli.tool.snapshot;
 
 import io.metastore.backup.BackupReader;
 import io.metastore.cli.tool.Progress;
+import io.metastore.disk.PrivateFiles;
 import io.metastore.s3.ObjectLocation;
 import io.metastore.s3.ObjectStore;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,10 +41,9 @@ final class ObjectPlace implements SnapshotPlace {
 
     @Override
     public BackupReader open(Path room, Progress progress) throws IOException {
-        Path file = Files.createDirectories(room).resolve("fetched.db");
+        Path file = PrivateFiles.createDirectory(room).resolve("fetched.db");
         fetched = file;
-        try (FileChannel target =
-                FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        try (FileChannel target = PrivateFiles.create(file)) {
             store.download(
                     location,
                     target,

@@ -1,17 +1,17 @@
 package io.metastore.cli.tool.snapshot;
 
 import io.metastore.disk.DurableFiles;
+import io.metastore.disk.PrivateFiles;
 import io.metastore.disk.SteadyOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * A file that gets its final name only when it is complete and synced to disk. Until then, its name
- * ends with {@code .part}. It is deleted if it is closed early.
+ * ends with {@code .part}. It is deleted if it is closed early. Only its owner can read it.
  */
 final class PartialFile implements SnapshotTarget {
     private final Path file;
@@ -22,12 +22,8 @@ final class PartialFile implements SnapshotTarget {
     PartialFile(Path file) throws IOException {
         this.file = file;
         this.part = file.resolveSibling(file.getFileName() + ".part");
-        this.channel =
-                FileChannel.open(
-                        part,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING,
-                        StandardOpenOption.WRITE);
+        Files.deleteIfExists(part);
+        this.channel = PrivateFiles.create(part);
         this.output = new SteadyOutput(channel);
     }
 
