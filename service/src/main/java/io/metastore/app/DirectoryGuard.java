@@ -3,6 +3,7 @@ package io.metastore.app;
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.datadir.Conversion;
+import io.metastore.datadir.PrivateDirectories;
 import io.metastore.datadir.StartDirectory;
 import java.net.URI;
 import java.nio.file.Path;
@@ -14,28 +15,27 @@ import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /** Keeps a member from starting on a directory that is not its own, before anything is written. */
-final class DirectoryGuard {
+public final class DirectoryGuard {
     private static final Logger LOG = Logger.getLogger(DirectoryGuard.class);
 
     private DirectoryGuard() {}
 
     /**
-     * Looks at the data directory.
+     * Looks at the data directory, and then creates it or closes it to other users.
      *
      * @throws io.metastore.datadir.DataDirectoryException when it belongs to something else
      */
-    static void check(NodeConfig config) {
+    public static void prepare(NodeConfig config) {
         NodeConfig.Member member = config.member();
         Set<Path> logs =
                 config.logging().files().stream()
                         .map(file -> file.toAbsolutePath().normalize())
                         .collect(Collectors.toSet());
         var directory = new StartDirectory(member.dataDirectory(), member.walDirectory());
-        if (directory.check(new Conversion(restoreOptions(config)), logs)) {
-            LOG.warnf(
-                    "%s also contains etcd files (member/snap, member/wal), which are not used",
-                    member.dataDirectory());
-        }
+        directory.check(new Conversion(restoreOptions(config)), logs).forEach(LOG::warn);
+        PrivateDirectories.prepare(
+                        member.dataDirectory(), member.walDirectory(), member.stateDirectory())
+                .forEach(LOG::warn);
     }
 
     /** What describes the same member to {@code snapshot restore}, as far as it is no default. */

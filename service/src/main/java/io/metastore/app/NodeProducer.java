@@ -42,7 +42,6 @@ final class NodeProducer {
     @Produces
     @Singleton
     NodeSettings settings(NodeConfig config, MemberCertificates certificates) {
-        DirectoryGuard.check(config);
         boolean forceNewCluster = forcedNewCluster(config).isDue();
         return NodeSettingsMapping.from(
                 config, MemberIdentity.of(config, certificates.peers()), forceNewCluster);

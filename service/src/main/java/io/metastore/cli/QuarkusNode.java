@@ -1,9 +1,11 @@
 package io.metastore.cli;
 
+import io.metastore.app.DirectoryGuard;
 import io.metastore.app.NodeApplication;
 import io.metastore.app.config.SettingException;
 import io.metastore.app.start.StartChecks;
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.disk.UnpackedLibrary;
 import io.metastore.log.LogOutputs;
 import io.metastore.log.LogSettings;
 import io.quarkus.runtime.LaunchMode;
@@ -28,8 +30,10 @@ final class QuarkusNode implements NodeRunner {
         }
         try {
             new StartChecks(settings.origins()).run(settings.node());
-        } catch (SettingException e) {
-            return failed(e.getMessage());
+            DirectoryGuard.prepare(settings.node());
+            UnpackedLibrary.loadForMember(settings.node().member().dataDirectory());
+        } catch (RuntimeException e) {
+            return failed(StartFailure.explain(e));
         }
         var exitCode = new AtomicInteger(ExitCode.OK);
         NodeApplication.run(settings.node(), (code, cause) -> stopped(code, cause, exitCode));

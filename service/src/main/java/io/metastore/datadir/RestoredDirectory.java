@@ -4,6 +4,8 @@ import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.StateSource;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.disk.DurableFiles;
+import io.metastore.disk.PrivateFiles;
+import io.metastore.disk.UnpackedLibrary;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
@@ -19,14 +21,18 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the data directory for a member of a new cluster from a backup. To restore a cluster, use
  * the same backup and the same initial cluster for all members.
  *
  * <p>The directory appears atomically, even if there is a power failure: it is built under another
- * name, synced and renamed.
+ * name, synced and renamed. A log in a directory of its own cannot appear together with it; no
+ * member starts on either until both are complete. Only the owner can read them.
  */
 public final class RestoredDirectory {
     private static final String MEMBER = "member";
@@ -35,6 +41,12 @@ public final class RestoredDirectory {
     /** Exists while the directory is incomplete. */
     static final String WORK = "work";
 
+    /**
+     * A file in {@code member} that names the directory of the log. Without it, a member that is
+     * started without that directory would find no data and begin with an empty state.
+     */
+    static final String LOG_ELSEWHERE = "wal-dir";
+
     private static final String ROOM = "backup";
     private static final long ENGINE_MEMORY_BYTES = 128L * 1024 * 1024;
     private static final byte[] AUTH_ENABLED =
@@ -42,15 +54,18 @@ public final class RestoredDirectory {
     private static final byte[] OFF = {0};
 
     private final Path directory;
+    private final Path wal;
     private final Identity identity;
 
     /**
      * Prepares to create a directory.
      *
      * @param directory the data directory, missing or empty
+     * @param wal the member's {@code --wal-dir}, missing or empty; null if it has none
      */
-    public RestoredDirectory(Path directory, NewMember member) {
+    public RestoredDirectory(Path directory, @Nullable Path wal, NewMember member) {
         this.directory = directory;
+        this.wal = absolute(wal == null ? directory.resolve(MEMBER) : wal);
         this.identity = member.identity();
     }
 
@@ -77,12 +92,22 @@ public final class RestoredDirectory {
      */
     public RestoredState create(Source source, RestoreOptions options, boolean disableAuth)
             throws IOException {
+        UnpackedLibrary.loadRocksDb();
+        requireEmpty("data directory", directory);
+        Content content = (fresh, member) -> build(fresh, member, source, options, disableAuth);
+        return wal.equals(absolute(directory.resolve(MEMBER)))
+                ? createTogether(content)
+                : createApart(content);
+    }
+
+    /** Fills {@code member}, with temporary files in {@code fresh}. */
+    @FunctionalInterface
+    private interface Content {
+        RestoredState write(Path fresh, Path member) throws IOException;
+    }
+
+    private RestoredState createTogether(Content content) throws IOException {
         boolean exists = Files.exists(directory);
-        if (exists && !isEmpty(directory)) {
-            throw new DataDirectoryException(
-                    "data directory %s is not empty; name one that does not exist yet"
-                            .formatted(directory));
-        }
         // An empty directory may be a mount point, and its parent is on another disk then.
         Path fresh =
                 exists
@@ -94,7 +119,7 @@ public final class RestoredDirectory {
                             .formatted(fresh));
         }
         try {
-            RestoredState restored = build(fresh, source, options, disableAuth);
+            RestoredState restored = content.write(fresh, fresh.resolve(MEMBER));
             DirectoryTree.sync(fresh);
             Files.delete(fresh.resolve(WORK));
             Path target = exists ? directory.resolve(MEMBER) : directory;
@@ -105,21 +130,72 @@ public final class RestoredDirectory {
         }
     }
 
-    private static boolean isEmpty(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return false;
-        }
-        try (var entries = Files.list(directory)) {
-            return entries.findAny().isEmpty();
+    /** Either directory may be a mount point, and one may be inside the other. */
+    private RestoredState createApart(Content content) throws IOException {
+        requireEmpty("--wal-dir", wal);
+        Path member = directory.resolve(MEMBER);
+        Path fresh = directory.resolve(MEMBER + FRESH);
+        Path staged = wal.resolve("log" + FRESH);
+        List<Path> created = new ArrayList<>(List.of(fresh, staged, member.resolve(LOG_ELSEWHERE)));
+        try {
+            for (Path needed : List.of(directory, member, wal)) {
+                if (!Files.exists(needed)) {
+                    created.add(PrivateFiles.createDirectory(needed));
+                    DurableFiles.sync(absolute(needed).getParent());
+                }
+            }
+            DurableFiles.replace(
+                    member.resolve(LOG_ELSEWHERE), (wal + "\n").getBytes(StandardCharsets.UTF_8));
+            RestoredState restored = content.write(fresh, staged);
+            DirectoryTree.delete(fresh);
+            // The cluster file makes it the data of a member, so it comes last.
+            for (String name :
+                    DirectoryNames.of(staged).stream()
+                            .sorted(Comparator.comparing(ClusterFile.NAME::equals))
+                            .toList()) {
+                created.add(wal.resolve(name));
+                DurableFiles.move(staged.resolve(name), wal.resolve(name));
+            }
+            Files.delete(staged);
+            created.clear();
+            return restored;
+        } finally {
+            for (Path path : created) {
+                DirectoryTree.delete(path);
+            }
         }
     }
 
+    private void requireEmpty(String what, Path path) {
+        if (!isEmpty(absolute(path))) {
+            throw new DataDirectoryException(
+                    "%s %s is not empty; name one that does not exist yet".formatted(what, path));
+        }
+    }
+
+    /** A new volume counts as empty, and so do empty directories that the member would create. */
+    private boolean isEmpty(Path path) {
+        if (!Files.isDirectory(path)) {
+            return !Files.exists(path);
+        }
+        Path member = absolute(directory.resolve(MEMBER));
+        return DirectoryNames.of(path).stream()
+                .filter(name -> !name.equals("lost+found"))
+                .map(path::resolve)
+                .allMatch(
+                        entry ->
+                                (wal.startsWith(entry) || member.startsWith(entry))
+                                        && isEmpty(entry));
+    }
+
+    private static Path absolute(Path path) {
+        return path.toAbsolutePath().normalize();
+    }
+
     private RestoredState build(
-            Path fresh, Source source, RestoreOptions options, boolean disableAuth)
+            Path fresh, Path member, Source source, RestoreOptions options, boolean disableAuth)
             throws IOException {
-        Path member = fresh.resolve(MEMBER);
-        Path work = fresh.resolve(WORK);
-        Files.createDirectories(work);
+        Path work = Files.createDirectory(PrivateFiles.createDirectory(fresh).resolve(WORK));
         RestoredState restored;
         // Use an engine on disk to sort the rows, because the backup may be larger than memory.
         try (Engine engine = RocksDbEngine.open(work, ENGINE_MEMORY_BYTES, MemberFiles.METADATA)) {

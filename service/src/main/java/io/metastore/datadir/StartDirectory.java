@@ -4,13 +4,14 @@ import io.metastore.migration.EtcdFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks the data directory before a member starts. A member starts only on its own data or in an
- * empty directory. On any other data it would serve an empty state and report that it is healthy.
- * This class writes nothing.
+ * Checks the data directory before a member starts. A member starts only on its own data or where
+ * there is none. Next to any other data it would serve an empty state and report that it is
+ * healthy. This class writes nothing.
  */
 public final class StartDirectory {
     /**
@@ -20,7 +21,10 @@ public final class StartDirectory {
     private static final Set<String> HARMLESS =
             Set.of("lost+found", "System Volume Information", "fixtures");
 
-    private static final Set<String> OF_MEMBERS = Set.of("log", "snapshot", "state", "vote");
+    private static final Set<String> OF_MEMBERS =
+            Set.of("log", "snapshot", "state", "vote", RestoredDirectory.LOG_ELSEWHERE);
+    private static final Set<String> BESIDE_DATA = Set.of(ClusterFile.NAME, "lock", "peers");
+    private static final int LEVELS_SEARCHED = 3;
     private static final int NAMES_SHOWN_MAX = 5;
     private static final String MEMBER = "member";
     private static final String INSTEAD =
@@ -45,12 +49,17 @@ public final class StartDirectory {
      *
      * @param conversion the advice for a data directory of etcd
      * @param written files that this process has already written, such as its log file
-     * @return whether the directory also contains files of etcd
+     * @return warnings about files that the member does not use
      * @throws DataDirectoryException with a message that says what the directory is and what to do
      */
-    public boolean check(Conversion conversion, Set<Path> written) {
+    public List<String> check(Conversion conversion, Set<Path> written) {
         if (new ClusterFile(wal).read().isPresent()) {
-            return EtcdFiles.in(data).exist();
+            return EtcdFiles.in(data).exist()
+                    ? List.of(
+                            data
+                                    + " also contains etcd files (member/snap, member/wal), which"
+                                    + " are not used")
+                    : List.of();
         }
         refuseOtherWal();
         if (EtcdFiles.in(data).exist() || EtcdFiles.holdsSegments(wal)) {
@@ -59,8 +68,18 @@ public final class StartDirectory {
         refuseHalfRestored();
         refuseWithoutOwner();
         refuseWrongLevel();
-        refuseUnknown(written);
-        return false;
+        List<String> unknown = unknown(written);
+        refuseOtherData(unknown);
+        return unknown.isEmpty()
+                ? List.of()
+                : List.of(
+                        "starting without data in %s, which contains other files: %s"
+                                .formatted(data, names(unknown)));
+    }
+
+    /** Whether a member writes to this name in its data directory or in that of its log. */
+    public static boolean isWritten(String name) {
+        return name.equals(MEMBER) || OF_MEMBERS.contains(name) || BESIDE_DATA.contains(name);
     }
 
     private void refuseHalfRestored() {
@@ -104,10 +123,12 @@ public final class StartDirectory {
     }
 
     private void refuseWrongLevel() {
-        if (isMember(data)) {
-            throw new DataDirectoryException(
-                    "%s is a part of a data directory. Use --data-dir %s"
-                            .formatted(data, ShellWord.quote(String.valueOf(data.getParent()))));
+        for (Path part = data; part.getParent() != null; part = part.getParent()) {
+            if ((part.equals(data) || part.endsWith(MEMBER)) && isMember(part)) {
+                throw new DataDirectoryException(
+                        "%s is a part of a data directory. Use --data-dir %s"
+                                .formatted(data, ShellWord.quote(part.getParent().toString())));
+            }
         }
         List<String> below =
                 DirectoryNames.of(data).stream()
@@ -123,27 +144,52 @@ public final class StartDirectory {
         }
     }
 
-    private void refuseUnknown(Set<Path> written) {
+    /** The names in the data directory that neither the member nor its volume has put there. */
+    private List<String> unknown(Set<Path> written) {
         if (Files.exists(data) && !Files.isDirectory(data)) {
             throw new DataDirectoryException(data + " is a file, not a directory." + INSTEAD);
         }
-        List<String> unknown =
-                DirectoryNames.of(data).stream()
-                        .filter(name -> !name.startsWith(".") && !HARMLESS.contains(name))
-                        .filter(name -> !name.equals(MEMBER))
-                        .filter(
-                                name ->
-                                        written.stream()
-                                                .noneMatch(
-                                                        file ->
-                                                                file.startsWith(
-                                                                        data.resolve(name))))
-                        .toList();
-        if (!unknown.isEmpty()) {
-            throw new DataDirectoryException(
-                    "%s is not empty and contains files that do not belong to a member: %s.%s"
-                            .formatted(data, names(unknown), INSTEAD));
+        return DirectoryNames.of(data).stream()
+                .filter(name -> !name.startsWith(".") && !HARMLESS.contains(name))
+                .filter(name -> !name.equals(MEMBER) && !wal.startsWith(data.resolve(name)))
+                .filter(
+                        name ->
+                                written.stream()
+                                        .noneMatch(file -> file.startsWith(data.resolve(name))))
+                .toList();
+    }
+
+    /** Files of a deployment do no harm. Data was probably meant to be served. */
+    private void refuseOtherData(List<String> unknown) {
+        for (String name : unknown) {
+            Path path = data.resolve(name);
+            if (name.equals("db") || name.endsWith(".db") || name.endsWith(".wal")) {
+                throw new DataDirectoryException(
+                        ("%s looks like a backup or a file of etcd, which a member does not load."
+                                        + " Create a data directory with \"%s snapshot restore\", or"
+                                        + " move the file away to start without data.")
+                                .formatted(path, ShellWord.program()));
+            }
+            Optional<Path> found = findMember(path, LEVELS_SEARCHED);
+            if (found.isPresent()) {
+                throw new DataDirectoryException(
+                        ("%s holds data of a member. Start with the --data-dir and --wal-dir that"
+                                        + " it had, or move it away to start without data.")
+                                .formatted(found.get()));
+            }
         }
+    }
+
+    private static Optional<Path> findMember(Path directory, int levels) {
+        if (levels == 0 || !Files.isDirectory(directory) || !Files.isReadable(directory)) {
+            return Optional.empty();
+        }
+        if (isMember(directory)) {
+            return Optional.of(directory);
+        }
+        return DirectoryNames.of(directory).stream()
+                .flatMap(name -> findMember(directory.resolve(name), levels - 1).stream())
+                .findFirst();
     }
 
     /** Whether this is the {@code member} directory of MetaStore or etcd. */

@@ -45,8 +45,8 @@ public final class EtcdDirectory implements StateSource {
         }
         if (!EtcdFiles.holdsSegments(files.wal())) {
             throw new MigrationException(
-                    ("there is no log of etcd in %s. If etcd ran with --wal-dir, pass the same"
-                                    + " --wal-dir here. The database alone may lack the newest"
+                    ("there is no log of etcd in %s. If etcd ran with --wal-dir, name that"
+                                    + " directory with --source-wal-dir. The database alone may lack the newest"
                                     + " changes; to use it anyway, restore %s with"
                                     + " --skip-hash-check.")
                             .formatted(files.wal(), files.database()));

@@ -1,15 +1,23 @@
 package io.metastore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.datadir.Conversion;
+import io.metastore.datadir.StartDirectory;
+import io.metastore.disk.Modes;
+import io.metastore.migration.Fixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotRestoreTest {
@@ -83,6 +91,71 @@ class SnapshotRestoreTest {
     }
 
     @Test
+    void only_its_owner_can_read_a_restored_directory() {
+        assertThat(restore(ToolRun.etcdSnapshot("3.7", directory))).isZero();
+        assertThat(List.of(data(), data().resolve("member"))).map(Modes::of).containsOnly("700");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"wal", "data/wal", "data/member/wal"})
+    void the_log_goes_to_the_wal_dir_and_no_member_starts_without_it(String name) {
+        Path wal = directory.resolve(name);
+        assertThat(restore(ToolRun.etcdSnapshot("3.7", directory), "--wal-dir", wal.toString()))
+                .isZero();
+        assertThat(tool.out()).contains("--data-dir %s --wal-dir %s ".formatted(data(), wal));
+        assertThat(wal.toFile().list())
+                .containsExactlyInAnyOrder("cluster", "log", "snapshot", "vote");
+        assertThat(List.of(data(), wal, wal.resolve("snapshot")))
+                .map(Modes::of)
+                .containsOnly("700");
+        assertThat(tool.run("check", wal.toString())).as(tool.out()).isZero();
+        assertThat(start(wal)).isEmpty();
+        assertThatThrownBy(() -> start(data().resolve("member"))).hasMessageContaining("--wal-dir");
+    }
+
+    private List<String> start(Path wal) {
+        return new StartDirectory(data(), wal).check(new Conversion(List.of()), Set.of());
+    }
+
+    @Test
+    void a_wal_dir_may_be_a_new_volume_and_stays_as_it_was_after_a_failure() throws IOException {
+        Path wal = Files.createDirectories(directory.resolve("wal/lost+found")).getParent();
+        assertThat(restore(directory.resolve("nothing.db"), "--wal-dir", wal.toString()))
+                .isEqualTo(ExitCode.FAILURE);
+        assertThat(tool.err()).contains("there is no snapshot file");
+        assertThat(wal.toFile().list()).containsExactly("lost+found");
+
+        Path precious = Files.writeString(wal.resolve("log"), "x");
+        assertThat(restore(ToolRun.etcdSnapshot("3.7", directory), "--wal-dir", wal.toString()))
+                .isEqualTo(ExitCode.FAILURE);
+        assertThat(tool.err()).contains("--wal-dir " + wal + " is not empty");
+        assertThat(precious).hasContent("x");
+        assertNothingLeft();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, --wal-dir OLD, data/member",
+        "true, --source-wal-dir OLD --wal-dir NEW, new",
+        "false, --wal-dir NEW, new"
+    })
+    void a_conversion_tells_the_log_of_etcd_from_the_new_one(
+            boolean apart, String flags, String log) throws IOException {
+        Path etcd = Fixture.directory("etcd-3.7-killed", directory.resolve("etcd"));
+        Path old = directory.resolve("old");
+        if (apart) {
+            Files.move(Fixture.wal(etcd).getParent(), old);
+        }
+        String[] words =
+                Arrays.stream(flags.split(" ", -1))
+                        .map(word -> word.equals("OLD") ? old.toString() : word)
+                        .map(word -> word.equals("NEW") ? directory + "/new" : word)
+                        .toArray(String[]::new);
+        assertThat(restore(etcd, words)).as(tool.err()).isZero();
+        assertThat(directory.resolve(log).resolve("cluster")).exists();
+    }
+
+    @Test
     void a_damaged_snapshot_is_refused_by_name_and_leaves_nothing() throws IOException {
         Path snapshot = ToolRun.etcdSnapshot("3.7", directory);
         byte[] bytes = Files.readAllBytes(snapshot);
@@ -129,6 +202,7 @@ class SnapshotRestoreTest {
                 "--bump-revision -5 --mark-compacted",
                 "--bump-revision five",
                 "--storage paper",
+                "--source-wal-dir w",
             })
     void flags_that_do_not_fit_are_usage_errors(String flags) {
         Path snapshot = ToolRun.etcdSnapshot("3.7", directory);

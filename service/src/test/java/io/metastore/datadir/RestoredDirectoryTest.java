@@ -45,7 +45,7 @@ class RestoredDirectoryTest {
 
     private RestoredState restore(String name, boolean disableAuth) throws IOException {
         var member = new NewMember(name, THREE, "token");
-        return new RestoredDirectory(directory.resolve(name), member)
+        return new RestoredDirectory(directory.resolve(name), null, member)
                 .create(room -> BackupReader.open(backup), RestoreOptions.DEFAULT, disableAuth);
     }
 

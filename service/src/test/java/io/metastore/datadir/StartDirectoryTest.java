@@ -34,11 +34,11 @@ class StartDirectoryTest {
         Files.write(file, new byte[] {1});
     }
 
-    private boolean check() {
+    private List<String> check() {
         return check(data.resolve("member"));
     }
 
-    private boolean check(Path wal) {
+    private List<String> check(Path wal) {
         return new StartDirectory(data, wal)
                 .check(new Conversion(List.of("--name", "m 1")), Set.of(root.resolve("a.log")));
     }
@@ -51,16 +51,16 @@ class StartDirectoryTest {
 
     @Test
     void a_member_starts_on_nothing_and_on_its_own_data() throws IOException {
-        assertThat(check()).isFalse();
+        assertThat(check()).isEmpty();
         assertThat(data).doesNotExist();
         Files.createDirectories(data.resolve("lost+found"));
         Files.createDirectories(data.resolve("fixtures").resolve("client"));
         file("default.etcd/member/lock");
-        assertThat(check()).isFalse();
+        assertThat(check()).isEmpty();
         new ClusterFile(data.resolve("member")).write(OWNER);
         file("default.etcd/member/log/1");
         file("default.etcd/anything");
-        assertThat(check()).isFalse();
+        assertThat(check()).isEmpty();
     }
 
     @Test
@@ -96,7 +96,7 @@ class StartDirectoryTest {
     void a_member_that_was_started_beside_files_of_etcd_goes_on_and_says_so() throws IOException {
         file("default.etcd/member/snap/db");
         new ClusterFile(data.resolve("member")).write(OWNER);
-        assertThat(check()).isTrue();
+        assertThat(check()).singleElement().asString().contains("also contains etcd files");
     }
 
     @Test
@@ -110,9 +110,9 @@ class StartDirectoryTest {
 
     @Test
     void other_directories_are_refused_by_what_they_are() throws IOException {
-        file("default.etcd/notes.txt");
-        refused("not empty", "notes.txt", "--data-dir");
-        Files.delete(data.resolve("notes.txt"));
+        file("default.etcd/backup.db");
+        refused("backup.db looks like a backup", "snapshot restore");
+        Files.delete(data.resolve("backup.db"));
         file("default.etcd/member/vote");
         refused("vote", "member/cluster is missing", "--wal-dir");
         new ClusterFile(data.resolve("member")).write(OWNER);
@@ -121,6 +121,8 @@ class StartDirectoryTest {
                 "%s is not a data directory, but contains some: default.etcd. Use --data-dir %s/default.etcd"
                         .formatted(root, root));
         data = root.resolve("default.etcd/member");
+        refused("is a part of a data directory. Use --data-dir " + root.resolve("default.etcd"));
+        data = root.resolve("default.etcd/member/log");
         refused("is a part of a data directory. Use --data-dir " + root.resolve("default.etcd"));
         data = Files.writeString(root.resolve("file"), "x");
         refused("is a file");
@@ -136,6 +138,21 @@ class StartDirectoryTest {
     void the_log_file_of_this_process_is_nothing_strange() throws IOException {
         data = root;
         file("a.log");
-        assertThat(check()).isFalse();
+        assertThat(check()).isEmpty();
+    }
+
+    @Test
+    void the_files_of_a_deployment_only_cause_a_warning() throws IOException {
+        file("default.etcd/config");
+        file("default.etcd/name");
+        Path wal = Files.createDirectory(data.resolve("wal"));
+        assertThat(check(wal)).singleElement().asString().endsWith("other files: config, name");
+    }
+
+    @Test
+    void a_log_in_the_data_directory_is_not_overlooked_without_its_flag() throws IOException {
+        file("default.etcd/disks/wal/vote");
+        new ClusterFile(data.resolve("disks/wal")).write(OWNER);
+        refused(data.resolve("disks/wal") + " holds data of a member", "--wal-dir");
     }
 }

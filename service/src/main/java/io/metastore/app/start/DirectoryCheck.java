@@ -1,12 +1,14 @@
 package io.metastore.app.start;
 
 import io.metastore.app.config.SettingException;
+import io.metastore.datadir.StartDirectory;
 import io.metastore.raft.DirectoryInUseException;
 import io.metastore.raft.jraft.storage.DirectoryLock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -53,11 +55,26 @@ final class DirectoryCheck {
         return there;
     }
 
-    /** The first thing in it that this user may not change. */
+    /** The first thing that this user may not change. The deployment's own files do not count. */
     private static Optional<Path> closed(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory, DEPTH)) {
-            return files.filter(DirectoryCheck::isClosed).findFirst();
+        if (isClosed(directory)) {
+            return Optional.of(directory);
         }
+        List<Path> own;
+        try (Stream<Path> entries = Files.list(directory)) {
+            own =
+                    entries.filter(path -> StartDirectory.isWritten(path.getFileName().toString()))
+                            .toList();
+        }
+        for (Path entry : own) {
+            try (Stream<Path> files = Files.walk(entry, DEPTH - 1)) {
+                Optional<Path> closed = files.filter(DirectoryCheck::isClosed).findFirst();
+                if (closed.isPresent()) {
+                    return closed;
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     private static boolean isClosed(Path file) {

@@ -10,6 +10,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.disk.DurableFiles;
+import io.metastore.disk.PrivateFiles;
 import io.metastore.raft.Peer;
 import io.metastore.raft.StateMachine;
 import io.metastore.raft.jraft.network.PeerIds;
@@ -19,7 +20,6 @@ import io.metastore.raft.jraft.storage.LibrarySettings;
 import io.metastore.raft.jraft.storage.SnapshotFiles;
 import io.metastore.raft.jraft.storage.Vote;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -56,7 +56,9 @@ public final class RestoredLog {
     public static void create(Path directory, List<Peer> voters, StateWriter state)
             throws IOException {
         var files = new DataDirectory(directory);
-        Files.createDirectories(directory);
+        for (Path created : List.of(directory, files.log(), files.snapshots())) {
+            PrivateFiles.createDirectory(created);
+        }
         createEmptyLog(files.log());
         createSnapshot(files.snapshots(), position(voters), state);
         DurableFiles.replace(

@@ -82,7 +82,7 @@ final class RestoredMemberOptions {
     }
 
     /** The command that starts this member, wrapped into several lines. */
-    String serverCommand(NewMember member, Path directory, String storage) {
+    String serverCommand(NewMember member, Path directory, @Nullable Path wal, String storage) {
         String urls = String.join(",", member.peerUrls().get(name));
         String cluster =
                 initialCluster == null ? "" : NEXT_LINE + "--initial-cluster " + initialCluster;
@@ -90,11 +90,13 @@ final class RestoredMemberOptions {
                 token.equals("etcd-cluster")
                         ? ""
                         : " --initial-cluster-token " + ShellWord.quote(token);
-        return "  %s server --name %s --data-dir %s --storage %s"
+        String log = wal == null ? "" : " --wal-dir " + ShellWord.quote(wal.toString());
+        return "  %s server --name %s --data-dir %s%s --storage %s"
                         .formatted(
                                 ShellWord.program(),
                                 ShellWord.quote(name),
                                 ShellWord.quote(directory.toString()),
+                                log,
                                 storage)
                 + NEXT_LINE
                 + "--listen-peer-urls %s --initial-advertise-peer-urls %s".formatted(urls, urls)

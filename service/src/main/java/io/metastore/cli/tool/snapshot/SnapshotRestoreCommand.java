@@ -82,9 +82,18 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             names = "--wal-dir",
             paramLabel = "<dir>",
             description =
+                    "The new member's --wal-dir; it must be empty or not exist yet. If it"
+                            + " contains the log of the etcd member that is converted, it is"
+                            + " taken for --source-wal-dir.")
+    private @Nullable Path walDirectory;
+
+    @Option(
+            names = "--source-wal-dir",
+            paramLabel = "<dir>",
+            description =
                     "The etcd member's --wal-dir, if it had one. Only for restoring"
                             + " from a data directory.")
-    private @Nullable Path walDirectory;
+    private @Nullable Path sourceWalDirectory;
 
     @Option(
             names = "--skip-hash-check",
@@ -142,14 +151,38 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
         NewMember created = member.member();
         Path target = directory == null ? Path.of(created.name() + ".etcd") : directory;
         RestoreOptions options = options();
+        if (sourceWalDirectory != null && !Files.isDirectory(Path.of(place))) {
+            throw new ToolUsageException(
+                    "--source-wal-dir requires an etcd data directory as the source");
+        }
         RestoredState restored =
                 SnapshotSource.read(
                         SnapshotPlace.of(place, s3),
                         "cannot make " + target,
-                        snapshot ->
-                                restore(snapshot, new RestoredDirectory(target, created), options));
+                        snapshot -> {
+                            assignWalDirectory(snapshot);
+                            var fresh = new RestoredDirectory(target, walDirectory, created);
+                            return restore(snapshot, fresh, options);
+                        });
         print(created, target, restored);
         return ExitCode.OK;
+    }
+
+    /**
+     * {@code --wal-dir} is that of the source if it contains a log of etcd, or if the source is a
+     * directory that lacks one.
+     */
+    private void assignWalDirectory(SnapshotPlace snapshot) {
+        if (walDirectory == null || sourceWalDirectory != null) {
+            return;
+        }
+        if (snapshot instanceof FilePlace named
+                && Files.isDirectory(named.file())
+                && (EtcdFiles.holdsSegments(walDirectory)
+                        || !EtcdFiles.holdsSegments(EtcdFiles.find(named.file(), null).wal()))) {
+            sourceWalDirectory = walDirectory;
+            walDirectory = null;
+        }
     }
 
     private RestoredState restore(
@@ -162,13 +195,9 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
 
     private StateSource open(SnapshotPlace snapshot, Path room, Progress shown) throws IOException {
         if (!(snapshot instanceof FilePlace named) || !Files.isDirectory(named.file())) {
-            if (walDirectory != null) {
-                throw new ToolUsageException(
-                        "--wal-dir requires an etcd data directory as the source");
-            }
             return snapshot.open(room, shown);
         }
-        etcd = EtcdDirectory.open(EtcdFiles.find(named.file(), walDirectory), shown::at);
+        etcd = EtcdDirectory.open(EtcdFiles.find(named.file(), sourceWalDirectory), shown::at);
         return etcd;
     }
 
@@ -189,6 +218,9 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
         if (output.form() == OutputOptions.Form.json) {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("dataDir", target.toString());
+            if (walDirectory != null) {
+                fields.put("walDir", walDirectory.toString());
+            }
             fields.put("clusterId", Long.toHexString(created.clusterId()));
             fields.put("memberId", Long.toHexString(created.memberId()));
             fields.put("revision", restored.revision());
@@ -224,7 +256,9 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
         context.console()
                 .print(
                         "Next:%n%s%n"
-                                .formatted(member.serverCommand(created, target, storage.name())));
+                                .formatted(
+                                        member.serverCommand(
+                                                created, target, walDirectory, storage.name())));
     }
 
     /**

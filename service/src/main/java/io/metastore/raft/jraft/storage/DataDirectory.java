@@ -1,6 +1,7 @@
 package io.metastore.raft.jraft.storage;
 
 import io.metastore.disk.DurableFiles;
+import io.metastore.disk.PrivateFiles;
 import io.metastore.raft.CorruptLogException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,6 +47,9 @@ public final class DataDirectory {
             if (vote.term() > 0) {
                 new LogInspection(log(), SnapshotFiles.newestIndex(snapshots())).run();
             }
+            // The root may be a volume that is open to others.
+            PrivateFiles.createDirectory(log());
+            PrivateFiles.createDirectory(snapshots());
             return new VoteFile(voteFile(), vote);
         } catch (CorruptLogException e) {
             throw corrupt(e);
