@@ -18,11 +18,16 @@ export function onSignedOut(handler) {
   signIn = handler;
 }
 
+/** @type {string|false} */
 let localReads = false;
 
-/** Without a leader, only this member can be asked; what it says may be old. */
-export function readLocally(on) {
-  localReads = on;
+/**
+ * Without a leader and at a learner, only this member can be asked; what it says may be old.
+ *
+ * @param {string|false} code of the problem for all other reads; false if they work
+ */
+export function readLocally(code) {
+  localReads = code;
 }
 
 /** Reads that need no leader, and those that need none if they are asked for like that. */
@@ -32,7 +37,7 @@ const SERIALIZABLE = /^(kv|api\/v1\/(keys|history|changes))\b/;
 /** What to ask for while there is no leader. Everything else would wait in vain. */
 function readable(path, query) {
   if (!localReads || OWN.test(path)) return query;
-  if (!SERIALIZABLE.test(path)) throw new Problem({code: 'NEEDS_LEADER'});
+  if (!SERIALIZABLE.test(path)) throw new Problem({code: localReads});
   return {...query, serializable: true};
 }
 

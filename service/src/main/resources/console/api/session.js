@@ -20,11 +20,12 @@ export const session = {
   get all() { return sessionStore.value.all; },
   get roles() { return sessionStore.value.roles; },
   get permissions() { return sessionStore.value.permissions; },
-  /** Why nothing can be changed: 'console', 'corrupt', 'leader', 'role' or '' if there is no reason. */
+  /** Why nothing can be changed: 'console', 'corrupt', 'leader', 'learner', 'role' or '' if there is no reason. */
   get reason() {
     if (document.body.dataset.mode === 'read_only') return 'console';
     if (hasAlarm('CORRUPT')) return 'corrupt';
     if (health.value.leaderlessSince) return 'leader';
+    if (health.value.status?.member.role === 'learner') return 'learner';
     return this.user && !this.all && this.permissions.every(({type}) => type === 'read') ? 'role' : '';
   },
   get readOnly() { return this.reason !== ''; },

@@ -14,12 +14,18 @@ export function HealthBar() {
   const {status, problem, at, leaderlessSince, lost} = useStore(health);
   const session = useSession();
   // Requests that wait for a leader would wait in vain, and others could wait for the end of their pause.
-  useEffect(retry, [leaderlessSince > 0]);
+  useEffect(retry, [leaderlessSince > 0, session.reason === 'learner']);
   if (problem?.code === 'UNREACHABLE') {
     return html`<div class="unreachable"><${Notice} tone="bad" title=${t('health.unreachable')}>
       ${at > 0 && html` <span>${t('health.lastAnswer')} <${Time} at=${at} /></span>`}
       <${OtherMembers} status=${status} />
     <//></div>`;
+  }
+  if (problem?.code === 'RECOVERING') {
+    return html`<${Notice} tone="bad" title=${t('problem.RECOVERING')}>
+      ${' '}${t('problem.RECOVERING.advice')}
+      <${OtherMembers} status=${status} />
+    <//>`;
   }
   if (leaderlessSince) {
     const title = lost
@@ -35,7 +41,7 @@ export function HealthBar() {
       ${' '}<a href=${link('maintenance')}>${t('page.maintenance')}</a>
     <//>`;
   }
-  return ['console', 'role'].includes(session.reason)
+  return ['console', 'learner', 'role'].includes(session.reason)
     && html`<p class="read-only"><${Icon} name="locks" />${t(`health.readOnly.${session.reason}`)}</p>`;
 }
 

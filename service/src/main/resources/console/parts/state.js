@@ -4,7 +4,9 @@ import {Notice, Time} from './controls.js';
 import {ProblemNotice} from './problem-notice.js';
 
 /** Problems that may end by themselves. */
-const PASSING = ['UNREACHABLE', 'NO_LEADER', 'NEEDS_LEADER', 'TIMEOUT', 'DRAINING', 'TOO_MANY_REQUESTS'];
+const PASSING = [
+  'UNREACHABLE', 'NO_LEADER', 'NEEDS_LEADER', 'TIMEOUT', 'DRAINING', 'RECOVERING', 'TOO_MANY_REQUESTS',
+];
 const PAUSE_MAX_MILLIS = 15_000;
 
 /** @type {Set<() => void>} loads one thing that the page shows */

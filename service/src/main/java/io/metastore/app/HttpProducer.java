@@ -32,6 +32,7 @@ import io.metastore.http.gateway.GatewayMethods;
 import io.metastore.http.health.HealthRoutes;
 import io.metastore.http.health.NodeChecks;
 import io.metastore.http.health.NodeProbe;
+import io.metastore.node.access.Callers;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.maintenance.MaintenanceService;
@@ -69,8 +70,9 @@ final class HttpProducer {
             KvService kv,
             MaintenanceService maintenance,
             Leadership leadership,
-            ClientConnections clients) {
-        return new KvProbe(kv, maintenance, leadership, clients::areLeaving);
+            ClientConnections clients,
+            Callers callers) {
+        return new KvProbe(kv, maintenance, leadership, clients::areLeaving, callers.gate());
     }
 
     @Produces

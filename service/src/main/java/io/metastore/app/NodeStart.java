@@ -19,8 +19,8 @@ final class NodeStart {
     private static final Logger LOG = Logger.getLogger(NodeStart.class);
 
     /**
-     * As long as etcd waits. Without a leader, the member finally listens anyway, because
-     * serializable reads, health checks and metrics do not need one.
+     * As long as etcd waits. Without a leader, the member finally listens anyway, because health
+     * checks and metrics do not need one, and clients should learn what it waits for.
      */
     private static final long READY_SECONDS_MAX = 5;
 
@@ -39,8 +39,8 @@ final class NodeStart {
             node.ready().toCompletableFuture().get(READY_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             LOG.infof(
-                    "no leader after %d s: accepting clients, but linearizable reads"
-                            + " and writes wait for a leader",
+                    "not caught up with a majority after %d s: health checks and metrics work,"
+                            + " but requests are rejected until then",
                     READY_SECONDS_MAX);
         } catch (ExecutionException e) {
             throw new IllegalStateException("the node did not start", e.getCause());

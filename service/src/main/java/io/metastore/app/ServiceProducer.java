@@ -15,7 +15,6 @@ import io.metastore.node.maintenance.CompactionService;
 import io.metastore.node.maintenance.Maintenance;
 import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.node.membership.ClusterService;
-import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.LeadershipTransfer;
 import io.metastore.node.raftkv.NodeFacts;
 import io.metastore.node.raftkv.RaftKvService;
@@ -84,12 +83,6 @@ final class ServiceProducer {
     @Singleton
     ClusterService cluster(Node node) {
         return node.services().cluster();
-    }
-
-    @Produces
-    @Singleton
-    ClusterView clusterView(Node node) {
-        return node.cluster();
     }
 
     @Produces

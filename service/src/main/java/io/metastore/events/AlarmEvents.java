@@ -40,8 +40,10 @@ final class AlarmEvents {
                             " is raised: the state has reached its quota, and writes are refused;"
                                     + " compact, defragment and disarm the alarm";
                     case CORRUPT ->
-                            " is raised: members hold different data, and writes are refused;"
-                                    + " replace the member that is wrong and disarm the alarm";
+                            " is raised: members hold different data, and writes are refused; "
+                                    + (alarm.getMemberID() == 0
+                                            ? "replace the member that is wrong and disarm the alarm"
+                                            : "that member serves no data; remove it, which clears the alarm");
                     case NONE, UNRECOGNIZED -> " is raised";
                 };
     }

@@ -1,5 +1,6 @@
 package io.metastore.grpc;
 
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -9,6 +10,7 @@ import io.metastore.grpc.interceptor.EventLoops;
 import io.metastore.grpc.interceptor.Presented;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
+import io.metastore.node.access.UnavailableException;
 import io.metastore.node.runtime.Failures;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CancellationException;
@@ -93,6 +95,11 @@ final class Calls {
     /** Ends a call with an error and logs the error if it is unexpected. */
     static void fail(StreamObserver<?> observer, Throwable failure) {
         Throwable cause = Failures.cause(failure);
+        if (cause instanceof UnavailableException) {
+            observer.onError(
+                    Status.UNAVAILABLE.withDescription(cause.getMessage()).asRuntimeException());
+            return;
+        }
         if (!(cause instanceof EtcdException || cause instanceof StatusRuntimeException)) {
             LOG.error("unexpected failure of a call", cause);
         }

@@ -7,14 +7,18 @@ import io.metastore.api.healthpb.HealthCheckResponse;
 import io.metastore.api.healthpb.HealthCheckResponse.ServingStatus;
 import io.metastore.api.healthpb.HealthGrpc;
 import io.metastore.connection.client.ClientConnections;
+import io.metastore.node.access.Callers;
+import io.metastore.node.access.MemberGate;
 import io.quarkus.grpc.GrpcService;
 
 /** {@code grpc.health.v1.Health}: reports the server as a whole; no individual services. */
 @GrpcService
 public final class HealthGrpcService extends HealthGrpc.HealthImplBase {
     private final ClientConnections clients;
+    private final MemberGate gate;
 
-    HealthGrpcService(ClientConnections clients) {
+    HealthGrpcService(ClientConnections clients, Callers callers) {
+        this.gate = callers.gate();
         this.clients = clients;
     }
 
@@ -24,17 +28,23 @@ public final class HealthGrpcService extends HealthGrpc.HealthImplBase {
             Calls.fail(observer, EtcdError.HEALTH_UNKNOWN_SERVICE.exception());
             return;
         }
-        observer.onNext(
-                status(clients.areLeaving() ? ServingStatus.NOT_SERVING : ServingStatus.SERVING));
+        boolean serving = gate.admitsAll() && !clients.areLeaving();
+        observer.onNext(status(serving ? ServingStatus.SERVING : ServingStatus.NOT_SERVING));
         observer.onCompleted();
     }
 
     /**
      * Sends the status and keeps the stream open. The stream ends when the status changes, because
-     * the server stops.
+     * the server stops. A member that does not serve every request ends it at once, so that the
+     * client asks again.
      */
     @Override
     public void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> observer) {
+        if (!gate.admitsAll()) {
+            observer.onNext(status(ServingStatus.NOT_SERVING));
+            Calls.fail(observer, EtcdError.UNHEALTHY.exception());
+            return;
+        }
         observer.onNext(
                 status(
                         request.getService().isEmpty()

@@ -2,6 +2,7 @@ package io.metastore.grpc;
 
 import io.grpc.Status;
 import io.grpc.Status.Code;
+import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.node.access.Caller;
 import io.metastore.node.runtime.Failures;
@@ -11,8 +12,8 @@ import java.util.function.BiFunction;
 
 /**
  * Errors of the services for locks and elections. In etcd, they pass through a client inside of the
- * server, which keeps their texts but loses their codes. Only {@code UNAVAILABLE} is kept here, so
- * that clients try another member.
+ * server, which keeps their texts but loses their codes. Only {@code UNAVAILABLE} and the code of a
+ * learner are kept here, so that clients try another member.
  */
 final class TextErrors {
     private TextErrors() {}
@@ -34,6 +35,7 @@ final class TextErrors {
 
     static RuntimeException of(EtcdException failure) {
         return failure.error().code() == Code.UNAVAILABLE
+                        || failure.error() == EtcdError.NOT_SUPPORTED_FOR_LEARNER
                 ? failure
                 : Status.UNKNOWN.withDescription(failure.getMessage()).asRuntimeException();
     }

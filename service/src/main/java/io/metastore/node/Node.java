@@ -1,8 +1,11 @@
 package io.metastore.node;
 
+import io.metastore.api.EtcdError;
+import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.apply.Applier;
 import io.metastore.engine.StateStorage;
 import io.metastore.member.Identity;
+import io.metastore.node.access.MemberGate;
 import io.metastore.node.admission.Alarms;
 import io.metastore.node.admission.SpaceGuards;
 import io.metastore.node.auth.Authentication;
@@ -40,6 +43,7 @@ import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
 import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 
@@ -60,6 +64,7 @@ public final class Node implements AutoCloseable {
     final CorruptionGuard guard;
     final Stores stores;
     final Replication replication;
+    final MemberGate gate;
     private final NodeStats stats;
     private final SpaceGuards space;
     private final MessageMemory messages;
@@ -112,6 +117,8 @@ public final class Node implements AutoCloseable {
                         replication.proposals(),
                         environment.timer(),
                         settings.consensus().forceNewCluster());
+        gate = new MemberGate(this::isRecovering, cluster::isLearner, cluster::isCorrupt);
+        stores.alarms().onChange(this::alarmsChanged);
         authentication =
                 new Authentication(
                         settings.auth(),
@@ -122,6 +129,17 @@ public final class Node implements AutoCloseable {
                         environment);
         maintenance = createMaintenance();
         services = new NodeServices(this);
+    }
+
+    private boolean isRecovering() {
+        return !publisher.isPublished();
+    }
+
+    private void alarmsChanged(List<AlarmMember> raised) {
+        cluster.alarmsChanged(raised);
+        if (cluster.isCorrupt()) {
+            watches.endStreams(EtcdError.UNHEALTHY);
+        }
     }
 
     private SpaceGuards createSpaceGuards() {
@@ -200,7 +218,7 @@ public final class Node implements AutoCloseable {
         timer.every(REQUEST_TICK_MILLIS, messages::tick);
         timer.every(LEASE_TICK_MILLIS, leases::tick);
         timer.every(LEASE_TICK_MILLIS, () -> watches.tick(timer.nanoTime()));
-        membership.start(publisher.published(), space.alarms()::raised);
+        membership.start(publisher.published(), space.alarms());
         space.start(background);
         maintenance.start(background);
         Verification verification = verification();

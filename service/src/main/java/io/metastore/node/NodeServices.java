@@ -89,6 +89,7 @@ public final class NodeServices {
         Stores stores = node.stores;
         AccessEnforcer access =
                 new AccessEnforcer(
+                        node.gate,
                         stores.auth()::state,
                         (lease, from) -> LeaseStore.attachedKey(stores.engine(), lease, from),
                         node.replication.reads()::linearizable);

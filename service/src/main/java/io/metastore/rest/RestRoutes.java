@@ -3,6 +3,7 @@ package io.metastore.rest;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
 import io.metastore.node.kv.KvService;
+import io.metastore.node.state.StateFigures;
 import io.metastore.rest.access.AccessRoutes;
 import io.metastore.rest.browse.BrowseRoutes;
 import io.metastore.rest.cluster.ClusterRoutes;
@@ -28,6 +29,7 @@ import io.metastore.rest.txn.TxnEndpoints;
 import io.vertx.ext.web.Router;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /** All paths of the REST interface. */
 public final class RestRoutes {
@@ -74,9 +76,13 @@ public final class RestRoutes {
                 callers,
                 observers,
                 new RestHandler.MemberFacts(
-                        settings.requestBytesMax(),
-                        settings.certificateUsers(),
-                        node.stateFigures()::revision));
+                        settings.requestBytesMax(), settings.certificateUsers(), revision()));
+    }
+
+    /** A recovering member does not know the revision of the store, and says 0. */
+    private LongSupplier revision() {
+        StateFigures state = node.stateFigures();
+        return () -> callers.gate().isRecovering() ? 0 : state.revision();
     }
 
     static RouteTable table(Node node, RestSettings settings) {

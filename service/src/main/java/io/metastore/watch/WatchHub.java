@@ -151,7 +151,12 @@ public final class WatchHub implements AutoCloseable {
         synchronized (lock) {
             closed = true;
         }
-        forEachStream(stream -> stream.failLater(EtcdError.STOPPED));
+        endStreams(EtcdError.STOPPED);
+    }
+
+    /** Ends the streams that are open now with an error. Called by any thread. */
+    public void endStreams(EtcdError error) {
+        forEachStream(stream -> stream.failLater(error));
     }
 
     /**

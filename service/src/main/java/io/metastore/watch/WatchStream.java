@@ -296,7 +296,8 @@ public final class WatchStream {
         pump();
     }
 
-    private void fail(EtcdError error) {
+    /** Ends the call with an error. */
+    public void fail(EtcdError error) {
         if (!closed) {
             close();
             wiring.sink().fail(error);

@@ -169,6 +169,16 @@ final class HttpRoutesTest {
     }
 
     @Test
+    void member_that_waits_for_the_others_is_alive_but_not_ready() throws Exception {
+        probe.servingFailure = "waits for a majority";
+
+        assertThat(http.get("/readyz?exclude=linearizable_read").body())
+                .contains("[-]serializable_read failed: waits for a majority");
+        assertThat(http.get("/livez").statusCode()).isEqualTo(200);
+        assertThat(http.get("/health?serializable=true").statusCode()).isEqualTo(200);
+    }
+
+    @Test
     void learner_and_corrupt_member_are_not_ready() throws Exception {
         probe.learner = true;
         probe.alarms.add("CORRUPT");

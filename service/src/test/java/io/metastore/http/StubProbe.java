@@ -13,6 +13,7 @@ public final class StubProbe implements NodeProbe {
     public final Set<String> alarms = new HashSet<>();
     public @Nullable String linearizableFailure;
     public @Nullable String serializableFailure;
+    public @Nullable String servingFailure;
     public boolean hasLeader = true;
     public boolean learner;
 
@@ -24,6 +25,11 @@ public final class StubProbe implements NodeProbe {
     @Override
     public CompletionStage<Void> serializableRead() {
         return read(serializableFailure);
+    }
+
+    @Override
+    public CompletionStage<Void> serving() {
+        return read(servingFailure);
     }
 
     @Override

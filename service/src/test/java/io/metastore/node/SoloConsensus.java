@@ -10,6 +10,7 @@ import io.metastore.raft.PeerHandler;
 import io.metastore.raft.Role;
 import io.metastore.raft.StateMachine;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,13 +31,20 @@ final class SoloConsensus implements Consensus {
                         return thread;
                     });
     private final AtomicLong index = new AtomicLong();
+    private volatile @Nullable StateMachine waiting;
     private volatile @Nullable StateMachine machine;
     private volatile @Nullable PeerHandler handler;
 
     @Override
     public void start(StateMachine machine, PeerHandler handler) {
-        this.machine = machine;
+        this.waiting = machine;
         this.handler = handler;
+    }
+
+    /** Makes the member the leader. Until then, nothing is committed. */
+    void elect() {
+        StateMachine machine = Objects.requireNonNull(waiting);
+        this.machine = machine;
         applyThread.execute(
                 () -> {
                     machine.leaderChanged(SELF, 1);

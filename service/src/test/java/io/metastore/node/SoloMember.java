@@ -47,7 +47,26 @@ public final class SoloMember implements AutoCloseable {
 
     private final Node node;
 
+    private final SoloConsensus consensus = new SoloConsensus();
+
     public SoloMember() throws Exception {
+        this(false);
+        regainMajority();
+    }
+
+    /** A member that has started, but knows no leader before {@link #regainMajority}. */
+    public static SoloMember withoutMajority() {
+        return new SoloMember(false);
+    }
+
+    /** A member that the member list has as a learner. Its log works all the same. */
+    public static SoloMember learner() throws Exception {
+        var member = new SoloMember(true);
+        member.regainMajority();
+        return member;
+    }
+
+    private SoloMember(boolean learner) {
         var engine = new MemoryEngine();
         var storage =
                 new StateStorage(
@@ -57,14 +76,19 @@ public final class SoloMember implements AutoCloseable {
                         new SnapshotFormats(List.of(new SnapshotFileFormat())));
         node =
                 new Node(
-                        settings(),
+                        settings(learner),
                         storage,
-                        new SoloConsensus(),
+                        consensus,
                         NodeEnvironment.ofThisMachine(
                                 256,
                                 new NodeDurations(n -> {}, n -> {}, n -> {}, n -> {}, n -> {}),
                                 new Events()));
         node.start();
+    }
+
+    /** Lets the member lead, and waits until it serves. */
+    public void regainMajority() throws Exception {
+        consensus.elect();
         node.ready().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -72,11 +96,12 @@ public final class SoloMember implements AutoCloseable {
         return node;
     }
 
-    private static NodeSettings settings() {
+    private static NodeSettings settings(boolean learner) {
         Member self =
                 Member.newBuilder()
                         .setID(1)
                         .setName("m1")
+                        .setIsLearner(learner)
                         .addPeerURLs("http://127.0.0.1:1")
                         .build();
         Peer peer = new Peer(1, "127.0.0.1", 1);

@@ -43,7 +43,12 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
 
     @Override
     public void beforeAll(ExtensionContext context) throws Exception {
-        member = new SoloMember();
+        start(new SoloMember());
+    }
+
+    /** For a test that needs a member of its own. {@link #stop} closes it. */
+    void start(SoloMember started) throws Exception {
+        member = started;
         Node node = member.node();
         var routes = new RestRoutes(node, node.services().callers(), List.of(), SETTINGS);
         http = new HttpFixture(routes::mount);
@@ -51,6 +56,10 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
 
     @Override
     public void afterAll(ExtensionContext context) {
+        stop();
+    }
+
+    void stop() {
         http.close();
         member.close();
     }

@@ -2,6 +2,7 @@ package io.metastore.tests.faults;
 
 import static io.metastore.tests.client.Refusal.assertRefused;
 import static io.metastore.tests.client.Requests.compact;
+import static io.metastore.tests.client.Requests.get;
 import static io.metastore.tests.client.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +12,8 @@ import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.api.etcdserverpb.HashKVRequest;
+import io.metastore.api.etcdserverpb.MemberRemoveRequest;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
 import io.metastore.tests.cluster.Cluster;
@@ -96,6 +99,61 @@ final class DivergenceIT {
         HttpResponse<String> readiness = ready(cluster.member(0));
         assertThat(readiness.statusCode()).isEqualTo(503);
         assertThat(readiness.body()).contains("[-]data_corruption");
+
+        assertThatItServesNoData(wrong);
+        assertThatNamedLeaderHandsOver(cluster, wrong);
+        assertThatRemovalClearsTheAlarm(cluster, wrong);
+    }
+
+    private static void assertThatItServesNoData(Member wrong) {
+        Client client = wrong.client();
+        assertThat(alarms(client)).hasSize(1);
+        assertRefused(
+                Code.UNAVAILABLE,
+                "metastore: the alarm CORRUPT names this member, so it serves no data;"
+                        + " use another member",
+                () ->
+                        client.kv()
+                                .range(
+                                        get("diverge/000").toBuilder()
+                                                .setSerializable(true)
+                                                .build()));
+        assertThat(client.maintenance().hashKV(HashKVRequest.getDefaultInstance()).hasHeader())
+                .isTrue();
+    }
+
+    /** With an alarm for the leader as well, only one member is left that may lead. */
+    private static void assertThatNamedLeaderHandsOver(Cluster cluster, Member wrong) {
+        Await.until("another leader", FOUND_MAX, () -> cluster.leader() != wrong);
+        Member leader = cluster.leader();
+        Member sound =
+                cluster.members().stream()
+                        .filter(member -> member != wrong && member != leader)
+                        .findAny()
+                        .orElseThrow();
+        Client client = sound.client();
+        AlarmMember alarm =
+                client.maintenance()
+                        .alarm(
+                                AlarmRequest.newBuilder()
+                                        .setAction(AlarmAction.ACTIVATE)
+                                        .setMemberID(leader.client().memberId())
+                                        .setAlarm(AlarmType.CORRUPT)
+                                        .build())
+                        .getAlarms(0);
+
+        Await.until("the sound member leads", FOUND_MAX, () -> cluster.leader() == sound);
+        disarm(leader.client(), alarm);
+    }
+
+    private static void assertThatRemovalClearsTheAlarm(Cluster cluster, Member wrong) {
+        Client client = cluster.leader().client();
+        var removal = MemberRemoveRequest.newBuilder().setID(wrong.client().memberId()).build();
+
+        Await.answer(() -> client.cluster().memberRemove(removal));
+
+        Await.until("no alarm", FOUND_MAX, () -> alarms(client).isEmpty());
+        assertThat(client.kv().put(put("diverge/late", "v")).hasHeader()).isTrue();
     }
 
     /** While the wrong member started, the leader may already have found the difference. */

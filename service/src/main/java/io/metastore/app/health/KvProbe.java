@@ -6,6 +6,9 @@ import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.http.health.NodeProbe;
 import io.metastore.node.access.Caller;
+import io.metastore.node.access.MemberGate;
+import io.metastore.node.access.UnavailableException;
+import io.metastore.node.access.UnavailableException.Reason;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.node.replication.Leadership;
@@ -24,6 +27,7 @@ public final class KvProbe implements NodeProbe {
     private final MaintenanceService maintenance;
     private final Leadership leadership;
     private final BooleanSupplier stopping;
+    private final MemberGate gate;
 
     /**
      * @param stopping whether the member sends its clients away
@@ -32,7 +36,9 @@ public final class KvProbe implements NodeProbe {
             KvService kv,
             MaintenanceService maintenance,
             Leadership leadership,
-            BooleanSupplier stopping) {
+            BooleanSupplier stopping,
+            MemberGate gate) {
+        this.gate = gate;
         this.stopping = stopping;
         this.kv = kv;
         this.maintenance = maintenance;
@@ -43,7 +49,15 @@ public final class KvProbe implements NodeProbe {
     public CompletionStage<Void> linearizableRead() {
         return stopping.getAsBoolean()
                 ? CompletableFuture.failedStage(EtcdError.STOPPED.exception())
-                : read(READ);
+                : serving().thenCompose(ok -> read(READ));
+    }
+
+    @Override
+    public CompletionStage<Void> serving() {
+        // The alarm CORRUPT and learners have checks of their own, which a client can exclude.
+        return gate.isRecovering()
+                ? CompletableFuture.failedStage(new UnavailableException(Reason.RECOVERING))
+                : CompletableFuture.completedStage(null);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.metastore.app.metrics;
 
 import io.metastore.api.EtcdVersion;
 import io.metastore.node.Node;
+import io.metastore.node.access.MemberGate;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.state.StateFigures;
 import io.metastore.watch.WatchStats;
@@ -56,6 +57,15 @@ public final class NodeMetrics {
                 "etcd_server_is_learner",
                 "Whether this member is a learner.",
                 node.cluster()::isLearner);
+        MemberGate gate = node.services().callers().gate();
+        meters.flag(
+                "metastore_member_recovering",
+                "Whether this member rejects clients until it has caught up with a majority.",
+                gate::isRecovering);
+        meters.flag(
+                "metastore_member_corrupt",
+                "Whether this member serves no data because the alarm CORRUPT names it.",
+                gate::isCorrupt);
         meters.counter(
                 "etcd_server_leader_changes_seen_total",
                 "Number of leader changes seen.",

@@ -1,7 +1,6 @@
 package io.metastore.grpc.interceptor;
 
 import io.metastore.node.access.Callers;
-import io.metastore.node.membership.ClusterView;
 import io.metastore.node.replication.Leadership;
 import io.quarkus.grpc.GlobalInterceptor;
 import jakarta.enterprise.inject.Produces;
@@ -36,13 +35,6 @@ final class InterceptorProducer {
     @GlobalInterceptor
     EndlessCalls endlessCalls() {
         return new EndlessCalls();
-    }
-
-    @Produces
-    @Singleton
-    @GlobalInterceptor
-    LearnerInterceptor learner(ClusterView cluster) {
-        return new LearnerInterceptor(cluster::isLearner);
     }
 
     @Produces

@@ -17,15 +17,17 @@ public final class NodeChecks {
      * @param further checks for readiness in addition to those of etcd
      */
     public NodeChecks(NodeProbe probe, List<NodeCheck> further) {
-        NodeCheck serializableRead = reading("serializable_read", probe::serializableRead);
-        livez = List.of(serializableRead);
+        // A restart does not help a member that waits for the others.
+        livez = List.of(reading("serializable_read", probe::serializableRead));
         List<NodeCheck> ofEtcd =
                 List.of(
                         testing(
                                 "data_corruption",
                                 () -> !probe.alarms().contains("CORRUPT"),
                                 "alarm activated: CORRUPT"),
-                        serializableRead,
+                        reading(
+                                "serializable_read",
+                                () -> probe.serving().thenCompose(ok -> probe.serializableRead())),
                         reading("linearizable_read", probe::linearizableRead),
                         testing("non_learner", () -> !probe.isLearner(), "member is a learner"));
         readyz = Stream.concat(ofEtcd.stream(), further.stream()).toList();

@@ -17,6 +17,9 @@ public interface NodeProbe {
     /** A serializable read. Fails in the same way. */
     CompletionStage<Void> serializableRead();
 
+    /** Fails with the reason if the member runs but does not serve its data to clients. */
+    CompletionStage<Void> serving();
+
     boolean hasLeader();
 
     boolean isLearner();

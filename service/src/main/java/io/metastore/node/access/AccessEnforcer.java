@@ -28,21 +28,36 @@ public final class AccessEnforcer {
                     (lease, from) -> null,
                     executor -> CompletableFuture.completedFuture(null));
 
+    private final MemberGate gate;
     private final Supplier<AuthState> state;
     private final LeaseKeys leaseKeys;
     private final Function<Executor, CompletionStage<Void>> upToDate;
+
+    /** For a member that admits every kind of request. */
+    public AccessEnforcer(
+            Supplier<AuthState> state,
+            LeaseKeys leaseKeys,
+            Function<Executor, CompletionStage<Void>> upToDate) {
+        this(MemberGate.OPEN, state, leaseKeys, upToDate);
+    }
 
     /**
      * @param state returns the users and roles in the applied state
      * @param upToDate completes when the applied state contains all earlier changes
      */
     public AccessEnforcer(
+            MemberGate gate,
             Supplier<AuthState> state,
             LeaseKeys leaseKeys,
             Function<Executor, CompletionStage<Void>> upToDate) {
+        this.gate = gate;
         this.state = state;
         this.leaseKeys = leaseKeys;
         this.upToDate = upToDate;
+    }
+
+    MemberGate gate() {
+        return gate;
     }
 
     /** Whether clients must sign in. */

@@ -78,7 +78,7 @@ public final class Caller implements Executor {
             Message request,
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> change) {
-        return trail.record(this, request, true, () -> access.permitted(this, permission, change));
+        return run(request, true, () -> access.permitted(this, permission, change));
     }
 
     /**
@@ -92,8 +92,7 @@ public final class Caller implements Executor {
             Message request,
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> operation) {
-        return trail.record(
-                this, request, false, () -> access.permitted(this, permission, operation));
+        return run(request, false, () -> access.permitted(this, permission, operation));
     }
 
     /** Runs an operation that changes nothing and is only for the role root. */
@@ -113,7 +112,27 @@ public final class Caller implements Executor {
             Message request,
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> read) {
-        return trail.record(this, request, false, () -> access.reading(this, permission, read));
+        return run(request, false, () -> access.reading(this, permission, read));
+    }
+
+    private <T> CompletionStage<T> run(
+            Message request, boolean change, Supplier<CompletionStage<T>> operation) {
+        return trail.record(
+                this,
+                request,
+                change,
+                () -> {
+                    admit(change ? RequestKind.ofChange(request) : RequestKind.ofRead(request));
+                    return operation.get();
+                });
+    }
+
+    /**
+     * Throws unless this member serves such a request now; see {@link MemberGate#admit}. The
+     * methods that run an operation do this themselves.
+     */
+    public void admit(RequestKind kind) {
+        access.gate().admit(kind);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.metastore.node.access;
 
+import io.metastore.node.access.UnavailableException.Reason;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
@@ -18,9 +20,17 @@ public final class Callers {
         this.trail = trail;
     }
 
-    /** Whether clients must sign in. If not, their credentials need not be read. */
+    /** Which requests this member serves now. */
+    public MemberGate gate() {
+        return access.gate();
+    }
+
+    /**
+     * Whether clients must sign in, or a recovering member cannot know it yet. If not, their
+     * credentials need not be read.
+     */
     public boolean mustSignIn() {
-        return access.isOn();
+        return gate().isRecovering() || access.isOn();
     }
 
     /**
@@ -28,7 +38,7 @@ public final class Callers {
      * log names them.
      */
     public boolean wantOrigins() {
-        return access.isOn() || trail.isOn();
+        return mustSignIn() || trail.isOn();
     }
 
     /** A client without credentials. It may do everything as long as authentication is off. */
@@ -41,10 +51,14 @@ public final class Callers {
      *
      * @param executor where the stage completes, unless it is complete on return, and later the
      *     response
-     * @return fails with an {@code EtcdException} if the credentials are wrong
+     * @return fails with an {@code EtcdException} if the credentials are wrong, and with an {@link
+     *     UnavailableException} if this member does not know the users yet
      */
     public CompletionStage<Caller> authenticate(
             Credentials credentials, Origin origin, Executor executor) {
+        if (gate().isRecovering()) {
+            return CompletableFuture.failedFuture(new UnavailableException(Reason.RECOVERING));
+        }
         return authenticator
                 .authenticate(credentials, origin, executor)
                 .whenComplete(

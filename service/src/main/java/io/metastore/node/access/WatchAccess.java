@@ -32,8 +32,30 @@ public final class WatchAccess {
             WatchStream stream, WatchCreateRequest request, Client client) {
         KeyRange range = WatchStream.rangeOf(request);
         return permitted(request, range, client)
-                .handle(WatchAccess::permission)
-                .thenAccept(permission -> stream.create(request, permission));
+                .handle(
+                        (caller, failure) -> {
+                            EtcdError rejection = failure == null ? null : ofMember(failure);
+                            if (rejection == null) {
+                                stream.create(request, permission(caller, failure));
+                            } else {
+                                stream.fail(rejection);
+                            }
+                            return null;
+                        });
+    }
+
+    /**
+     * The error that ends the stream if this member serves no watches; null for other failures.
+     * Clients give up a watcher that is canceled, but resume those of a stream at another member.
+     */
+    private static @Nullable EtcdError ofMember(Throwable failure) {
+        Throwable cause = Failures.cause(failure);
+        if (cause instanceof UnavailableException) {
+            return EtcdError.UNHEALTHY;
+        }
+        return cause instanceof EtcdException e && e.error() == EtcdError.NOT_SUPPORTED_FOR_LEARNER
+                ? e.error()
+                : null;
     }
 
     /** The same for a client whose credentials have been checked. */

@@ -53,6 +53,17 @@ public final class Alarms {
                 .thenApply(AlarmResponse.class::cast);
     }
 
+    /** Clears an alarm. Completes on any thread. */
+    public CompletionStage<AlarmResponse> clear(long memberId, AlarmType kind) {
+        return submit(
+                AlarmRequest.newBuilder()
+                        .setAction(AlarmAction.DEACTIVATE)
+                        .setMemberID(memberId)
+                        .setAlarm(kind)
+                        .build(),
+                timer);
+    }
+
     /** Raises an alarm of this member; see {@link #raise}. */
     CompletionStage<Void> raiseHere(AlarmType kind) {
         return raise(self, kind);

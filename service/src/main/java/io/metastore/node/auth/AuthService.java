@@ -35,6 +35,7 @@ import io.metastore.api.etcdserverpb.AuthUserListRequest;
 import io.metastore.api.etcdserverpb.AuthUserListResponse;
 import io.metastore.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.metastore.api.etcdserverpb.AuthUserRevokeRoleResponse;
+import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
 import io.metastore.node.access.Caller;
@@ -65,7 +66,10 @@ public final class AuthService {
 
     /** Whether authentication is on. Everybody may know that. */
     public CompletionStage<AuthStatusResponse> status(AuthStatusRequest request, Caller caller) {
-        return reads.linearizable(caller.executor()).thenApply(point -> reader.status());
+        return caller.permitted(
+                request,
+                check -> {},
+                () -> reads.linearizable(caller.executor()).thenApply(point -> reader.status()));
     }
 
     /** What the client itself may do. Without a leader, as far as this member knows. */
@@ -77,9 +81,7 @@ public final class AuthService {
                                 user.isEmpty()
                                         ? CompletableFuture.completedFuture(reader.access(user))
                                         : caller.reading(
-                                                AuthUserGetRequest.newBuilder()
-                                                        .setName(user)
-                                                        .build(),
+                                                StatusRequest.getDefaultInstance(),
                                                 check -> check.user(user),
                                                 () ->
                                                         CompletableFuture.completedFuture(

@@ -5,6 +5,7 @@ import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.node.access.Caller;
+import io.metastore.node.access.RequestKind;
 import io.metastore.node.kv.ResponseBuilder;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.runtime.CorruptionGuard;
@@ -45,13 +46,19 @@ public final class StateReader {
      */
     public <T> CompletionStage<T> read(
             boolean serializable, Caller caller, BiFunction<ReadTxn, AnswerRoom, T> work) {
-        CompletionStage<Void> ready =
-                serializable
-                        ? CompletableFuture.completedFuture(null)
-                        : reads.linearizable(caller.executor());
-        return ready.thenCompose(
+        return Failures.inStage(() -> ready(serializable, caller))
+                .thenCompose(
                         point -> answers.buildLarge(room -> read(work, room), caller.executor()))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(shown(failure)));
+    }
+
+    private CompletionStage<Void> ready(boolean serializable, Caller caller) {
+        RequestKind kind = RequestKind.ofRead(serializable);
+        caller.admit(kind);
+        // The wait may apply an alarm that names this member.
+        return serializable
+                ? CompletableFuture.completedFuture(null)
+                : reads.linearizable(caller.executor()).thenRun(() -> caller.admit(kind));
     }
 
     private <T> T read(BiFunction<ReadTxn, AnswerRoom, T> work, AnswerRoom room) {

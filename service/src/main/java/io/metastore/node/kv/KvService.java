@@ -15,6 +15,7 @@ import io.metastore.auth.PermissionCheck;
 import io.metastore.command.IdentifiedAnswer;
 import io.metastore.command.RequestIdentity;
 import io.metastore.node.access.Caller;
+import io.metastore.node.access.RequestKind;
 import io.metastore.node.admission.Admission;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.runtime.Failures;
@@ -157,6 +158,8 @@ public final class KvService {
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> read,
             Caller caller) {
+        // Before the wait, which a member that rejects the read need not begin.
+        caller.admit(RequestKind.ofRead(request));
         CompletionStage<Void> upToDate =
                 serializable
                         ? CompletableFuture.completedFuture(null)

@@ -54,14 +54,14 @@ public final class BackupService {
         return caller.changing(
                 request,
                 PermissionCheck::root,
-                () -> CompletableFuture.completedFuture(open(caller.executor(), available)));
+                () -> CompletableFuture.completedFuture(open(caller, available)));
     }
 
-    private BackupStream open(Executor receiver, Runnable available) {
+    private BackupStream open(Caller caller, Runnable available) {
         if (!free.tryAcquire()) {
             throw new EtcdException(EtcdError.TOO_MANY_REQUESTS);
         }
-        BackupStream stream = new BackupStream(receiver, available);
+        BackupStream stream = new BackupStream(caller, available);
         try {
             threads.execute(() -> send(stream));
         } catch (RejectedExecutionException e) {

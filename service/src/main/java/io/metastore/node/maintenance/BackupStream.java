@@ -2,10 +2,11 @@ package io.metastore.node.maintenance;
 
 import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.engine.Engine;
+import io.metastore.node.access.Caller;
+import io.metastore.node.access.RequestKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +24,7 @@ public final class BackupStream implements AutoCloseable {
     /** How long a client may take no message before its backup is aborted. */
     private static final long STALL_SECONDS_MAX = 300;
 
-    private final Executor receiver;
+    private final Caller receiver;
     private final Runnable available;
     private final ConcurrentLinkedQueue<SnapshotResponse> waiting = new ConcurrentLinkedQueue<>();
     private final Semaphore room = new Semaphore(WAITING_MAX);
@@ -31,7 +32,7 @@ public final class BackupStream implements AutoCloseable {
     private volatile boolean written;
     private volatile @Nullable RuntimeException failure;
 
-    BackupStream(Executor receiver, Runnable available) {
+    BackupStream(Caller receiver, Runnable available) {
         this.receiver = receiver;
         this.available = available;
     }
@@ -39,9 +40,10 @@ public final class BackupStream implements AutoCloseable {
     /**
      * The next message; null if there is none now.
      *
-     * @throws RuntimeException when the backup failed
+     * @throws RuntimeException when the backup failed, or this member may no longer send it
      */
     public @Nullable SnapshotResponse poll() {
+        receiver.admit(RequestKind.LOCAL_READ);
         SnapshotResponse next = waiting.poll();
         if (next != null) {
             room.release();

@@ -1,5 +1,6 @@
 package io.metastore.node.membership;
 
+import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberAddRequest;
 import io.metastore.api.etcdserverpb.MemberAddResponse;
 import io.metastore.api.etcdserverpb.MemberListRequest;
@@ -10,10 +11,12 @@ import io.metastore.api.etcdserverpb.MemberRemoveRequest;
 import io.metastore.api.etcdserverpb.MemberRemoveResponse;
 import io.metastore.api.etcdserverpb.MemberUpdateRequest;
 import io.metastore.api.etcdserverpb.MemberUpdateResponse;
+import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.node.access.Caller;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LinearizableReads;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -59,6 +62,14 @@ public final class ClusterService {
                                                 .setHeader(headers.apply(0))
                                                 .addAllMembers(cluster.members())
                                                 .build()));
+    }
+
+    /** The members as far as this one knows, as a part of its status. A learner tells them too. */
+    public CompletionStage<List<Member>> knownMembers(Caller caller) {
+        return caller.permitted(
+                StatusRequest.getDefaultInstance(),
+                PermissionCheck::signedIn,
+                () -> CompletableFuture.completedFuture(cluster.members()));
     }
 
     /** Adds a member, which is to be started afterwards. It votes when it has caught up. */

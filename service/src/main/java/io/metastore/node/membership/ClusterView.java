@@ -1,5 +1,7 @@
 package io.metastore.node.membership;
 
+import io.metastore.api.etcdserverpb.AlarmMember;
+import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.member.Identity;
 import io.metastore.member.MemberStore;
@@ -17,16 +19,53 @@ public final class ClusterView {
     private final MemberStore store;
     private volatile MemberView view;
     private volatile boolean current;
+    private volatile boolean learner;
+    private volatile List<Long> corruptMembers = List.of();
+    private volatile boolean corrupt;
 
     public ClusterView(Identity identity, MemberStore store) {
         this.identity = identity;
         this.store = store;
         this.view = read();
+        this.learner = isLearner(view);
     }
 
     /** Reads the applied member list again. */
     void refresh() {
-        view = read();
+        MemberView applied = read();
+        learner = isLearner(applied);
+        view = applied;
+    }
+
+    private boolean isLearner(MemberView list) {
+        return list.members().stream()
+                .anyMatch(member -> member.getID() == self() && member.getIsLearner());
+    }
+
+    /** Notes which members the alarm CORRUPT names. Apply thread. */
+    public void alarmsChanged(List<AlarmMember> raised) {
+        corruptMembers =
+                raised.stream()
+                        .filter(alarm -> alarm.getAlarm() == AlarmType.CORRUPT)
+                        .map(AlarmMember::getMemberID)
+                        .toList();
+        // The alarm of a removed member is cleared, but its data stays wrong until it stops.
+        corrupt = corruptMembers.contains(self()) || (corrupt && isRemoved());
+    }
+
+    /** The ids of the members that the alarm CORRUPT names. */
+    List<Long> corruptMembers() {
+        return corruptMembers;
+    }
+
+    /** Whether the alarm CORRUPT names this member, or did so when it was removed. */
+    public boolean isCorrupt() {
+        return corrupt;
+    }
+
+    /** The voters that may take over the lead. */
+    List<Member> soundVoters() {
+        return voters().stream().filter(voter -> !corruptMembers.contains(voter.getID())).toList();
     }
 
     private MemberView read() {
@@ -61,7 +100,7 @@ public final class ClusterView {
 
     /** Whether this member is a learner. */
     public boolean isLearner() {
-        return member(self()).map(Member::getIsLearner).orElse(false);
+        return learner;
     }
 
     /** Whether this member has been removed from the list for good. */

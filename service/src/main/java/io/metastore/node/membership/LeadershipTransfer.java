@@ -51,14 +51,14 @@ public final class LeadershipTransfer {
         if (!leadership.isSelf()) {
             throw EtcdError.NOT_LEADER.exception();
         }
-        if (cluster.voters().stream().noneMatch(voter -> voter.getID() == target)) {
+        if (cluster.soundVoters().stream().noneMatch(voter -> voter.getID() == target)) {
             throw EtcdError.BAD_LEADER_TRANSFEREE.exception();
         }
         return move(target, timeoutMillis)
                 .thenApplyAsync(moved -> MoveLeaderResponse.getDefaultInstance(), executor);
     }
 
-    private CompletionStage<Void> move(long target, long millis) {
+    CompletionStage<Void> move(long target, long millis) {
         CompletableFuture<Void> moved = new CompletableFuture<>();
         poll(target, false, millis / POLL_MILLIS, moved);
         return moved;

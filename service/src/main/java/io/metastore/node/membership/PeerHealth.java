@@ -133,9 +133,9 @@ final class PeerHealth {
                                         contact.roundTripNanos()));
     }
 
-    /** The other voter that responds and has applied the most. */
+    /** The other voter that may lead, responds and has applied the most. */
     Optional<Member> mostAdvancedVoter() {
-        return cluster.voters().stream()
+        return cluster.soundVoters().stream()
                 .filter(voter -> voter.getID() != cluster.self() && isActive(voter.getID()))
                 .max(Comparator.comparing(voter -> appliedIndex(voter.getID())));
     }

@@ -12,6 +12,7 @@ import io.metastore.api.raftkv.Node;
 import io.metastore.node.access.Caller;
 import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.node.membership.ClusterService;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Describes the cluster and this member, as far as this member knows. Any thread. */
@@ -30,7 +31,7 @@ public final class NodeFacts {
     }
 
     CompletionStage<GetNodeInfoResponse> nodeInfo(Caller caller) {
-        return members(caller)
+        return cluster.knownMembers(caller)
                 .thenCombine(status(caller), (members, status) -> nodeInfo(members, status));
     }
 
@@ -62,10 +63,10 @@ public final class NodeFacts {
         return response.build();
     }
 
-    private static GetNodeInfoResponse nodeInfo(MemberListResponse members, StatusResponse status) {
+    private static GetNodeInfoResponse nodeInfo(List<Member> members, StatusResponse status) {
         long self = status.getHeader().getMemberId();
         String name =
-                members.getMembersList().stream()
+                members.stream()
                         .filter(member -> member.getID() == self)
                         .map(Member::getName)
                         .findAny()

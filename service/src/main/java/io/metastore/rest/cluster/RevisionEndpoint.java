@@ -1,5 +1,6 @@
 package io.metastore.rest.cluster;
 
+import io.metastore.node.access.RequestKind;
 import io.metastore.node.maintenance.RevisionTimes;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.JsonReply;
@@ -20,6 +21,7 @@ final class RevisionEndpoint {
     }
 
     CompletionStage<Reply> get(Call call) {
+        call.caller().admit(RequestKind.STATUS);
         long seconds = call.parameters().seconds("ago", 0);
         long revision =
                 times.ago(TimeUnit.SECONDS.toNanos(seconds))

@@ -2,7 +2,6 @@ package io.metastore.rest.cluster;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.node.membership.ClusterService;
@@ -42,8 +41,8 @@ public final class StatusEndpoint {
     }
 
     public CompletionStage<Reply> get(Call call) {
-        return cluster.memberList(MemberListRequest.getDefaultInstance(), call.caller())
-                .thenApply(members -> reply(maintenance.status(), members.getMembersList()));
+        return cluster.knownMembers(call.caller())
+                .thenApply(members -> reply(maintenance.status(), members));
     }
 
     private Reply reply(StatusResponse status, List<Member> members) {

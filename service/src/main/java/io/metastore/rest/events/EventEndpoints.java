@@ -1,6 +1,7 @@
 package io.metastore.rest.events;
 
 import io.metastore.api.EtcdError;
+import io.metastore.node.access.RequestKind;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.exchange.Reply;
@@ -36,6 +37,8 @@ public final class EventEndpoints {
     }
 
     private Reply reply(EventOptions options) {
+        // The stream would end too, but could not tell the reason.
+        options.caller().admit(RequestKind.READ);
         return exchange -> {
             if (exchange.isHead()) {
                 EventStream.begin(exchange, exchange.revision()).end();

@@ -3,6 +3,7 @@ package io.metastore.rest.exchange;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
+import io.metastore.node.access.UnavailableException;
 import io.metastore.node.runtime.Failures;
 import io.metastore.rest.json.JsonText;
 import io.metastore.rest.problem.EtcdProblems;
@@ -32,6 +33,9 @@ public record Failed(Problem problem) implements Reply {
         }
         if (cause instanceof EtcdException known) {
             return new Failed(EtcdProblems.of(known.error()));
+        }
+        if (cause instanceof UnavailableException rejection) {
+            return new Failed(EtcdProblems.of(rejection));
         }
         if (cause instanceof CancellationException) {
             // The client has gone, so nobody reads this.

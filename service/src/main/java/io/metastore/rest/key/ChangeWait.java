@@ -77,6 +77,11 @@ final class ChangeWait implements WatchSink {
 
     @Override
     public void fail(EtcdError error) {
-        changed.completeExceptionally(error.exception());
+        if (error == EtcdError.UNHEALTHY) {
+            // This member has stopped serving watches. The read that follows tells why.
+            changed.complete(true);
+        } else {
+            changed.completeExceptionally(error.exception());
+        }
     }
 }

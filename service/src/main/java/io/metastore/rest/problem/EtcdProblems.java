@@ -1,20 +1,34 @@
 package io.metastore.rest.problem;
 
 import io.metastore.api.EtcdError;
+import io.metastore.node.access.UnavailableException;
 
 /** The problem for each error of the node. */
 public final class EtcdProblems {
     private static final String RETRY_AFTER = "Retry-After";
+    private static final String NOT_APPLIED = "not-applied";
 
     private EtcdProblems() {}
 
     public static Problem of(EtcdError error) {
-        ProblemCode code = code(error);
+        return of(code(error), error.message(), outcome(error));
+    }
+
+    public static Problem of(UnavailableException rejection) {
+        ProblemCode code =
+                switch (rejection.reason()) {
+                    case RECOVERING -> ProblemCode.RECOVERING;
+                    case CORRUPT -> ProblemCode.CORRUPT;
+                };
+        return of(code, String.valueOf(rejection.getMessage()), NOT_APPLIED);
+    }
+
+    private static Problem of(ProblemCode code, String detail, String outcome) {
         Problem problem =
-                Problem.of(code, error.message())
-                        .with(json -> json.writeStringField("outcome", outcome(error)));
+                Problem.of(code, detail).with(json -> json.writeStringField("outcome", outcome));
         return switch (code) {
-            case TOO_MANY_REQUESTS, NO_LEADER, DRAINING -> problem.withHeader(RETRY_AFTER, "1");
+            case TOO_MANY_REQUESTS, NO_LEADER, RECOVERING, LEARNER, DRAINING ->
+                    problem.withHeader(RETRY_AFTER, "1");
             case CORRUPT -> problem.withHeader(RETRY_AFTER, "60");
             default -> problem;
         };
@@ -39,7 +53,7 @@ public final class EtcdProblems {
     }
 
     private static String outcome(EtcdError error) {
-        return isOutcomeUnknown(error) ? "unknown" : "not-applied";
+        return isOutcomeUnknown(error) ? "unknown" : NOT_APPLIED;
     }
 
     static ProblemCode code(EtcdError error) {
@@ -59,6 +73,7 @@ public final class EtcdProblems {
             case AUTH_FAILED, USER_EMPTY, INVALID_AUTH_TOKEN, AUTH_OLD_REVISION ->
                     ProblemCode.UNAUTHENTICATED;
             case NO_LEADER, LEADER_CHANGED, UNHEALTHY -> ProblemCode.NO_LEADER;
+            case NOT_SUPPORTED_FOR_LEARNER -> ProblemCode.LEARNER;
             case STOPPED -> ProblemCode.DRAINING;
             case CORRUPT -> ProblemCode.CORRUPT;
             case MEMBER_NOT_ENOUGH_STARTED,

@@ -77,11 +77,21 @@ public enum ProblemCode {
             503,
             "The cluster has no leader at the moment",
             "Try again soon. Reads with serializable=true work meanwhile."),
+    RECOVERING(
+            503,
+            "This member waits for a majority of the cluster",
+            "Send the request to another member, or start the members that are missing."),
+    LEARNER(
+            503,
+            "This member is a learner",
+            "Send the request to a voter. A learner serves only its status, backups and reads"
+                    + " with serializable=true."),
     DRAINING(503, "This member is stopping", "Send the request to another member."),
     CORRUPT(
             503,
             "The data of the members differ",
-            "Writes are blocked until an operator has repaired the cluster."),
+            "Writes are blocked until an operator has repaired the cluster. Read from a member"
+                    + " that the alarm does not name."),
     TIMEOUT(
             504,
             "The cluster did not answer in time",

@@ -1,0 +1,71 @@
+package io.metastore.node.access;
+
+import io.metastore.api.EtcdError;
+import io.metastore.node.access.UnavailableException.Reason;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides which requests this member serves in its present state, whoever sends them. Every {@link
+ * Caller} of a client asks it, so all interfaces have the same rules. Any thread.
+ *
+ * <ul>
+ *   <li>A member that is <em>recovering</em> serves nothing. It has not yet applied its log again,
+ *       so its keys, its users and the switch for authentication may all be missing or old.
+ *   <li>A learner serves its status and local reads.
+ *   <li>A member that the alarm CORRUPT names serves its status and what a repair needs.
+ * </ul>
+ */
+public final class MemberGate {
+    /** Admits everything. */
+    static final MemberGate OPEN = new MemberGate(() -> false, () -> false, () -> false);
+
+    private final BooleanSupplier recovering;
+    private final BooleanSupplier learner;
+    private final BooleanSupplier corrupt;
+
+    public MemberGate(
+            BooleanSupplier recovering, BooleanSupplier learner, BooleanSupplier corrupt) {
+        this.recovering = recovering;
+        this.learner = learner;
+        this.corrupt = corrupt;
+    }
+
+    /** Whether the state may be older than it was before the start of this member. */
+    public boolean isRecovering() {
+        return recovering.getAsBoolean();
+    }
+
+    /** Whether this member must not serve its data, because it differs from that of the others. */
+    public boolean isCorrupt() {
+        return corrupt.getAsBoolean();
+    }
+
+    /** Whether this member admits requests of all kinds. */
+    public boolean admitsAll() {
+        return !isRecovering() && !learner.getAsBoolean() && !isCorrupt();
+    }
+
+    /**
+     * Returns if this member serves such requests now.
+     *
+     * @throws UnavailableException if its data must not be served
+     * @throws io.metastore.api.EtcdException if etcd has an error for the reason
+     */
+    public void admit(RequestKind kind) {
+        if (isRecovering()) {
+            throw new UnavailableException(Reason.RECOVERING);
+        }
+        if (kind == RequestKind.STATUS) {
+            return;
+        }
+        if (kind != RequestKind.LOCAL_READ && learner.getAsBoolean()) {
+            throw EtcdError.NOT_SUPPORTED_FOR_LEARNER.exception();
+        }
+        if (kind != RequestKind.REPAIR && isCorrupt()) {
+            // Other members reject a write too, so the client need not try them.
+            throw kind == RequestKind.WRITE
+                    ? EtcdError.CORRUPT.exception()
+                    : new UnavailableException(Reason.CORRUPT);
+        }
+    }
+}

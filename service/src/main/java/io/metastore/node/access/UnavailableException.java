@@ -1,0 +1,36 @@
+package io.metastore.node.access;
+
+import java.io.Serial;
+
+/**
+ * This member rejects a request that another member may serve. Nothing has been changed. etcd has
+ * no error for these reasons. An expected response, so it has no stack trace.
+ */
+public final class UnavailableException extends RuntimeException {
+    @Serial private static final long serialVersionUID = 1L;
+
+    /** Why a member does not serve its data. */
+    public enum Reason {
+        RECOVERING(
+                "this member has started and waits for a majority of the cluster;"
+                        + " it serves its data when it has caught up"),
+        CORRUPT("the alarm CORRUPT names this member, so it serves no data; use another member");
+
+        private final String text;
+
+        Reason(String text) {
+            this.text = text;
+        }
+    }
+
+    private final Reason reason;
+
+    public UnavailableException(Reason reason) {
+        super("metastore: " + reason.text, null, false, false);
+        this.reason = reason;
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+}

@@ -1,0 +1,268 @@
+package io.metastore.rest;
+
+import static io.metastore.rest.RestFixture.json;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.EtcdError;
+import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.api.etcdserverpb.AuthenticateRequest;
+import io.metastore.api.etcdserverpb.HashKVRequest;
+import io.metastore.api.etcdserverpb.HashRequest;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.SnapshotRequest;
+import io.metastore.api.etcdserverpb.StatusRequest;
+import io.metastore.api.etcdserverpb.WatchCreateRequest;
+import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.api.raftkv.GetNodeInfoRequest;
+import io.metastore.api.raftkv.GetRequest;
+import io.metastore.api.raftkv.PutRequest;
+import io.metastore.api.raftkv.ScanRequest;
+import io.metastore.app.health.KvProbe;
+import io.metastore.node.Node;
+import io.metastore.node.NodeServices;
+import io.metastore.node.SoloMember;
+import io.metastore.node.access.Caller;
+import io.metastore.node.access.Origin;
+import io.metastore.node.access.UnavailableException;
+import io.metastore.node.access.WatchAccess;
+import io.metastore.node.maintenance.BackupStream;
+import io.metastore.node.raftkv.NodeFacts;
+import io.metastore.node.raftkv.RaftKvService;
+import io.metastore.rest.routing.Route;
+import io.metastore.watch.WatchSink;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What a member serves while it recovers, as a learner, and while the alarm CORRUPT names it. */
+final class MemberGateTest {
+    private static final ByteString KEY = ByteString.copyFromUtf8("a");
+    private static final RangeRequest LOCAL_RANGE =
+            RangeRequest.newBuilder().setKey(KEY).setSerializable(true).build();
+
+    private final RestFixture rest = new RestFixture();
+    private Node node;
+    private NodeServices services;
+    private Caller client;
+
+    private void start(SoloMember member) throws Exception {
+        rest.start(member);
+        node = member.node();
+        services = node.services();
+        client = services.callers().anonymous(new Origin("127.0.0.1:9", "grpc"), Runnable::run);
+    }
+
+    @AfterEach
+    void stop() {
+        rest.stop();
+    }
+
+    @Test
+    void a_member_that_has_not_caught_up_rejects_every_route_until_it_has() throws Exception {
+        SoloMember member = SoloMember.withoutMajority();
+        start(member);
+
+        for (Route route : rest.routes().stream().filter(route -> !route.open()).toList()) {
+            String path = route.template().replaceAll("\\{\\w+}", "1");
+            assertProblem(rest.send(route.method().name(), path, ""), "RECOVERING");
+        }
+        assertProblem(rest.get("/api/v1/revision?ago=0s"), "RECOVERING");
+        assertProblem(
+                rest.json("POST", "/api/v1/session", "{\"name\":\"root\",\"password\":\"x\"}"),
+                "RECOVERING");
+        HttpResponse<String> read = rest.get("/kv/a?serializable=true");
+        assertProblem(read, "RECOVERING");
+        assertThat(read.headers().firstValue("Retry-After")).contains("1");
+        assertThat(read.headers().firstValue("Metastore-Revision")).contains("0");
+
+        member.regainMajority();
+        assertThat(rest.put("/kv/a", "1").statusCode()).isEqualTo(201);
+        assertThat(rest.get("/kv/a?serializable=true").body()).isEqualTo("1");
+    }
+
+    @Test
+    void a_member_that_has_not_caught_up_rejects_the_calls_that_need_no_leader() throws Exception {
+        start(SoloMember.withoutMajority());
+
+        assertRejected(
+                "waits for a majority",
+                services.kv().range(LOCAL_RANGE, client),
+                services.maintenance().status(StatusRequest.getDefaultInstance(), client),
+                raftKv().scan(ScanRequest.newBuilder().setSerializable(true).build(), client),
+                node.maintenance().hashes().hashKv(HashKVRequest.getDefaultInstance(), client),
+                node.authentication()
+                        .signIn()
+                        .authenticate(AuthenticateRequest.getDefaultInstance(), client),
+                backup());
+        assertThat(watch()).isCompletedWithValue(EtcdError.UNHEALTHY);
+    }
+
+    @Test
+    void a_member_that_has_not_caught_up_is_alive_but_not_ready() throws Exception {
+        start(SoloMember.withoutMajority());
+        var probe =
+                new KvProbe(
+                        services.kv(),
+                        services.maintenance(),
+                        node.leadership(),
+                        () -> false,
+                        services.callers().gate());
+
+        await(probe.serializableRead());
+        assertRejected("waits for a majority", probe.serving(), probe.linearizableRead());
+    }
+
+    @Test
+    void a_learner_serves_only_its_status_and_local_reads() throws Exception {
+        start(SoloMember.learner());
+
+        assertProblem(rest.put("/kv/a", "1"), "LEARNER");
+        assertProblem(rest.json("PUT", "/api/v1/keys/a", "{\"value\":\"1\"}"), "LEARNER");
+        assertProblem(rest.send("DELETE", "/kv/a", ""), "LEARNER");
+        for (String path : List.of("/kv/a", "/kv", "/api/v1/watch?key=a", "/api/v1/members")) {
+            assertProblem(rest.get(path), "LEARNER");
+        }
+        assertRejected(
+                EtcdError.NOT_SUPPORTED_FOR_LEARNER.message(),
+                raftKv().put(PutRequest.newBuilder().setKey(KEY).build(), client),
+                raftKv().get(GetRequest.newBuilder().setKey(KEY).build(), client));
+        assertThat(watch()).isCompletedWithValue(EtcdError.NOT_SUPPORTED_FOR_LEARNER);
+
+        assertThat(rest.get("/kv/a?serializable=true").statusCode()).isEqualTo(404);
+        assertServed("/kv?serializable=true", "/status", "/api/v1/session", "/api/v1/backup");
+        await(
+                raftKv().get(
+                                GetRequest.newBuilder().setKey(KEY).setSerializable(true).build(),
+                                client));
+        await(raftKv().nodeInfo(GetNodeInfoRequest.getDefaultInstance(), client));
+    }
+
+    @Test
+    void a_corrupt_member_serves_no_data_but_what_a_repair_needs() throws Exception {
+        start(new SoloMember());
+        rest.put("/kv/a", "1");
+
+        raiseCorrupt(node.identity().memberId());
+
+        for (String path :
+                List.of(
+                        "/kv/a",
+                        "/kv/a?serializable=true",
+                        "/kv?serializable=true",
+                        "/api/v1/leases",
+                        "/api/v1/users",
+                        "/api/v1/watch?key=a",
+                        "/api/v1/backup")) {
+            assertProblem(rest.get(path), "CORRUPT");
+        }
+        assertRejected("CORRUPT names this member", services.kv().range(LOCAL_RANGE, client));
+        assertThat(watch()).isCompletedWithValue(EtcdError.UNHEALTHY);
+        assertServed("/status", "/api/v1/session", "/api/v1/alarms", "/api/v1/members");
+        await(node.maintenance().hashes().hash(HashRequest.getDefaultInstance(), client));
+        await(node.maintenance().hashes().hashKv(HashKVRequest.getDefaultInstance(), client));
+
+        assertThat(rest.send("DELETE", "/api/v1/alarms", "").statusCode()).isEqualTo(200);
+        assertThat(rest.get("/kv/a").body()).isEqualTo("1");
+    }
+
+    @Test
+    void the_alarm_ends_the_watches_and_backups_of_the_member_that_it_names() throws Exception {
+        start(new SoloMember());
+        CompletableFuture<EtcdError> watch = watch();
+        var request = rest.http().request("/api/v1/watch?key=a").build();
+        try (BackupStream backup = await(backup());
+                Stream<String> events =
+                        rest.http().client().send(request, BodyHandlers.ofLines()).body()) {
+            raiseCorrupt(node.identity().memberId());
+
+            assertThat(watch).isCompletedWithValue(EtcdError.UNHEALTHY);
+            assertThat(events.filter(line -> line.startsWith("retry: "))).hasSize(2);
+            assertThatThrownBy(backup::poll).isInstanceOf(UnavailableException.class);
+        }
+    }
+
+    @Test
+    void a_member_that_the_alarm_does_not_name_serves_reads() throws Exception {
+        start(new SoloMember());
+        CompletableFuture<EtcdError> watch = watch();
+
+        raiseCorrupt(0);
+        raiseCorrupt(node.identity().memberId() + 1);
+
+        assertServed("/kv", "/api/v1/backup");
+        assertThat(watch).isNotDone();
+    }
+
+    private void raiseCorrupt(long memberId) throws Exception {
+        await(node.space().alarms().raise(memberId, AlarmType.CORRUPT));
+    }
+
+    private RaftKvService raftKv() {
+        return new RaftKvService(
+                services.kv(),
+                services.repeatableWrites(),
+                services.browsing(),
+                new NodeFacts(services.cluster(), services.maintenance()));
+    }
+
+    private CompletionStage<BackupStream> backup() {
+        return node.maintenance()
+                .backups()
+                .open(SnapshotRequest.getDefaultInstance(), client, () -> {});
+    }
+
+    /** Creates a watcher, and completes with the error that ends its stream. */
+    private CompletableFuture<EtcdError> watch() {
+        var end = new CompletableFuture<EtcdError>();
+        var sink =
+                new WatchSink() {
+                    @Override
+                    public boolean isReady() {
+                        return true;
+                    }
+
+                    @Override
+                    public void send(WatchResponse response) {}
+
+                    @Override
+                    public void fail(EtcdError error) {
+                        end.complete(error);
+                    }
+                };
+        WatchAccess.create(
+                node.watches().open(sink, Runnable::run),
+                WatchCreateRequest.newBuilder().setKey(KEY).build(),
+                client);
+        return end;
+    }
+
+    private void assertServed(String... paths) throws Exception {
+        for (String path : paths) {
+            assertThat(rest.get(path).statusCode()).as(path).isEqualTo(200);
+        }
+    }
+
+    private static void assertProblem(HttpResponse<String> response, String code) throws Exception {
+        assertThat(response.statusCode()).as("%s", response.request()).isEqualTo(503);
+        assertThat(json(response).path("code").asText()).isEqualTo(code);
+        assertThat(json(response).path("outcome").asText()).isEqualTo("not-applied");
+    }
+
+    private static void assertRejected(String text, CompletionStage<?>... calls) {
+        for (CompletionStage<?> call : calls) {
+            assertThatThrownBy(() -> await(call)).hasMessageContaining(text);
+        }
+    }
+
+    private static <T> T await(CompletionStage<T> stage) throws Exception {
+        return stage.toCompletableFuture().get(1, TimeUnit.MINUTES);
+    }
+}
