@@ -2,6 +2,7 @@ package io.metastore.app;
 
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.metrics.HttpMetrics;
+import io.metastore.connection.turn.MessageWork;
 import io.metastore.events.SlowWork;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
@@ -22,8 +23,9 @@ import java.util.concurrent.TimeUnit;
 final class RestProducer {
     @Produces
     @Singleton
-    RestRoutes routes(Node node, Callers callers, NodeConfig config, HttpMetrics metrics) {
-        return new RestRoutes(node, callers, List.of(metrics, log(config)), settings(config));
+    RestRoutes routes(
+            Node node, Callers callers, NodeConfig config, HttpMetrics metrics, MessageWork work) {
+        return new RestRoutes(node, callers, List.of(metrics, log(config)), settings(config), work);
     }
 
     @Produces

@@ -1,5 +1,6 @@
 package io.metastore.rest;
 
+import io.metastore.connection.turn.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
 import io.metastore.node.kv.KvService;
@@ -48,14 +49,21 @@ public final class RestRoutes {
     private final Callers callers;
     private final List<RequestObserver> observers;
     private final RestSettings settings;
+    private final MessageWork largeWork;
 
     /**
      * @param node carries out the requests
      * @param callers tells who sent a request
      * @param observers learn of each request
+     * @param largeWork converts large bodies
      */
     public RestRoutes(
-            Node node, Callers callers, List<RequestObserver> observers, RestSettings settings) {
+            Node node,
+            Callers callers,
+            List<RequestObserver> observers,
+            RestSettings settings,
+            MessageWork largeWork) {
+        this.largeWork = largeWork;
         this.node = node;
         this.callers = callers;
         this.observers = List.copyOf(observers);
@@ -76,7 +84,10 @@ public final class RestRoutes {
                 callers,
                 observers,
                 new RestHandler.MemberFacts(
-                        settings.requestBytesMax(), settings.certificateUsers(), revision()));
+                        settings.requestBytesMax(),
+                        settings.certificateUsers(),
+                        revision(),
+                        largeWork));
     }
 
     /** A recovering member does not know the revision of the store, and says 0. */

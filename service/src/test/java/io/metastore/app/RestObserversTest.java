@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.app.metrics.HttpMetrics;
 import io.metastore.app.metrics.Scrape;
+import io.metastore.connection.turn.MessageWork;
 import io.metastore.events.SlowWork;
 import io.metastore.http.HttpFixture;
 import io.metastore.node.SoloMember;
@@ -62,7 +63,11 @@ final class RestObserversTest {
         try (SoloMember member = new SoloMember()) {
             var routes =
                     new RestRoutes(
-                            member.node(), member.node().services().callers(), observers, SETTINGS);
+                            member.node(),
+                            member.node().services().callers(),
+                            observers,
+                            SETTINGS,
+                            new MessageWork(bytes -> {}));
             try (HttpFixture http = new HttpFixture(routes::mount)) {
                 var request = http.request("/kv/a/b").header("X-Request-Id", "id-of-the-client");
                 var response = http.send(request.build());

@@ -2,6 +2,7 @@ package io.metastore.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.metastore.connection.turn.MessageWork;
 import io.metastore.http.HttpFixture;
 import io.metastore.node.Node;
 import io.metastore.node.SoloMember;
@@ -38,6 +39,8 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
                     true,
                     Map.of("name", "m1"));
 
+    private static final MessageWork WORK = new MessageWork(bytes -> {});
+
     private SoloMember member;
     private HttpFixture http;
 
@@ -50,7 +53,7 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
     void start(SoloMember started) throws Exception {
         member = started;
         Node node = member.node();
-        var routes = new RestRoutes(node, node.services().callers(), List.of(), SETTINGS);
+        var routes = new RestRoutes(node, node.services().callers(), List.of(), SETTINGS, WORK);
         http = new HttpFixture(routes::mount);
     }
 
@@ -72,7 +75,7 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
                         new BrowserRules(Set.of(), Set.of()),
                         node.services().callers(),
                         List.of(),
-                        new RestHandler.MemberFacts(1, false, () -> 1));
+                        new RestHandler.MemberFacts(1, false, () -> 1, WORK));
         return new HttpFixture(router -> router.route().handler(handler));
     }
 

@@ -1,5 +1,7 @@
 package io.metastore.rest.exchange;
 
+import io.metastore.connection.turn.MessageWork;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -7,6 +9,8 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.impl.ContextInternal;
+import io.vertx.core.net.SocketAddress;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,16 +31,20 @@ public final class Exchange {
     private final Target target;
     private final String requestId;
     private final LongSupplier revision;
+    private final MessageWork largeWork;
 
     /**
      * @param context the context of the request
      * @param revision the present revision of the store
+     * @param largeWork converts large bodies
      */
     public Exchange(
             HttpServerRequest request,
             ContextInternal context,
             Target target,
-            LongSupplier revision) {
+            LongSupplier revision,
+            MessageWork largeWork) {
+        this.largeWork = largeWork;
         this.request = request;
         this.context = context;
         this.target = target;
@@ -124,13 +132,19 @@ public final class Exchange {
     }
 
     /**
-     * Does work whose amount a client can choose: at once if it is little, otherwise on a worker.
+     * Does work whose amount a client can choose: at once if it is little, otherwise on a worker,
+     * where clients take turns. It is done even if the client leaves, because others may share the
+     * result.
      *
+     * @param bytes the memory that the work holds
      * @return completes on the event loop
      */
     public <T> CompletionStage<T> work(long bytes, Callable<T> work) {
         if (bytes > BYTES_AT_ONCE_MAX) {
-            return context.executeBlocking(work, false).toCompletionStage();
+            SocketAddress remote = request.remoteAddress();
+            String client = remote == null ? "" : Objects.toString(remote.hostAddress(), "");
+            return Future.fromCompletionStage(largeWork.call(client, bytes, work), context)
+                    .toCompletionStage();
         }
         try {
             return CompletableFuture.completedFuture(work.call());

@@ -3,6 +3,7 @@ package io.metastore.rest.reference;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.metastore.rest.exchange.Call;
+import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.exchange.Reply;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -35,7 +36,7 @@ public final class OpenApi {
     public static CompletionStage<Reply> get(Call call) {
         boolean json = call.parameters().choice("format", List.of("yaml", "json")).equals("json");
         return call.exchange()
-                .work(Long.MAX_VALUE, () -> json ? Translated.JSON : text())
+                .work(Exchange.BYTES_AT_ONCE_MAX + 1, () -> json ? Translated.JSON : text())
                 .thenApply(text -> reply(text, json ? "application/json" : "application/yaml"));
     }
 

@@ -1,5 +1,6 @@
 package io.metastore.rest.routing;
 
+import io.metastore.connection.turn.MessageWork;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.Origin;
@@ -41,8 +42,13 @@ public final class RestHandler implements Handler<RoutingContext> {
      * @param bodyBytesMax the largest value that can be stored
      * @param certificateUsers whether the common name of a client's certificate is the user
      * @param revision the present revision of the store
+     * @param largeWork converts large bodies
      */
-    public record MemberFacts(int bodyBytesMax, boolean certificateUsers, LongSupplier revision) {}
+    public record MemberFacts(
+            int bodyBytesMax,
+            boolean certificateUsers,
+            LongSupplier revision,
+            MessageWork largeWork) {}
 
     public RestHandler(
             RouteTable routes,
@@ -68,7 +74,8 @@ public final class RestHandler implements Handler<RoutingContext> {
         // Data that arrives before a handler is set must not be lost.
         request.pause();
         ContextInternal context = (ContextInternal) routing.vertx().getOrCreateContext();
-        Exchange exchange = new Exchange(request, context, target, member.revision());
+        Exchange exchange =
+                new Exchange(request, context, target, member.revision(), member.largeWork());
         CompletionStage<? extends Reply> reply;
         try {
             reply = answer(exchange);
