@@ -4,6 +4,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.connection.Drain;
 import io.metastore.node.access.WatchAccess;
+import io.metastore.rest.exchange.EventSourceRetry;
 import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.exchange.Failed;
 import io.metastore.rest.problem.EtcdProblems;
@@ -15,7 +16,6 @@ import io.metastore.watch.WatchStream;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 final class EventStream implements WatchSink {
     private static final int OK = 200;
     private static final int RECONNECT_MILLIS = 1_000;
-    private static final int RECONNECT_MILLIS_MAX = 5_000;
 
     private final Exchange exchange;
     private final EventOptions options;
@@ -176,11 +175,8 @@ final class EventStream implements WatchSink {
             refuse(EtcdProblems.of(error));
             return;
         }
-        // The clients of a member that stops must not all connect to the next one at the same time.
-        int millis =
-                ThreadLocalRandom.current().nextInt(RECONNECT_MILLIS, RECONNECT_MILLIS_MAX + 1);
         if (exchange.isOpen()) {
-            exchange.request().response().write("retry: " + millis + "\n\n");
+            exchange.request().response().write(EventSourceRetry.pause() + "\n");
         }
         end();
     }

@@ -10,6 +10,7 @@ import io.metastore.rest.problem.EtcdProblems;
 import io.metastore.rest.problem.Problem;
 import io.metastore.rest.problem.ProblemCode;
 import io.metastore.rest.problem.ProblemException;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import java.io.IOException;
 import java.util.List;
@@ -62,6 +63,11 @@ public record Failed(Problem problem) implements Reply {
             return;
         }
         long revision = exchange.revision();
+        Buffer document = JsonText.of(json -> write(json, exchange.requestId(), revision));
+        if (EventSourceRetry.isWanted(exchange, problem.status())) {
+            EventSourceRetry.send(exchange, document);
+            return;
+        }
         var response = exchange.begin(problem.status(), revision);
         problem.headers().forEach(response::putHeader);
         if (problem.status() == UNAUTHORIZED) {
@@ -69,7 +75,7 @@ public record Failed(Problem problem) implements Reply {
         }
         response.putHeader(HttpHeaders.CONTENT_TYPE, "application/problem+json")
                 .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        exchange.end(JsonText.of(json -> write(json, exchange.requestId(), revision)));
+        exchange.end(document);
     }
 
     /** A browser would ask for a password by itself if the console were offered "Basic". */

@@ -10,6 +10,7 @@ import io.metastore.rest.routing.Route;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
@@ -76,6 +77,26 @@ final class EventEndsTest {
             assertThat(refused.statusCode()).isEqualTo(429);
             assertThat(refused.headers().firstValue("Retry-After")).contains("1");
         }
+    }
+
+    @Test
+    void an_event_source_is_told_to_come_back_unless_that_cannot_help() throws Exception {
+        try (HttpFixture http = serve(REST.node(), new EventLimits(0, 10_000, 6))) {
+            HttpResponse<String> later = http.send(asEventSource(http, "7"));
+
+            assertThat(later.statusCode()).isEqualTo(200);
+            assertThat(later.headers().firstValue("Content-Type")).contains("text/event-stream");
+            assertThat(later.body())
+                    .matches(
+                            "retry: \\d{4}\nid: 7\nevent: rejected\ndata: \\{.*TOO_MANY_REQUESTS.*}\n\n");
+            assertThat(http.send(asEventSource(http, "no revision")).statusCode()).isEqualTo(400);
+        }
+    }
+
+    private static HttpRequest asEventSource(HttpFixture http, String lastId) {
+        return http.request(WATCH)
+                .headers("Accept", "text/event-stream", "Last-Event-ID", lastId)
+                .build();
     }
 
     @Test
