@@ -37,5 +37,6 @@ initial-cluster-state: new
 #  key-file: /etc/metastore/member.key
 #  trusted-ca-file: /etc/metastore/ca.crt
 
-# History that is kept, in hours or with a unit. 0 keeps all of it.
-#auto-compaction-retention: 1h
+# History that is kept, in hours or with a unit. Older versions of keys cannot be read or restored.
+# 0 keeps all of it, until the data reaches its quota and writes stop.
+auto-compaction-retention: 24h

@@ -22,10 +22,10 @@ export function HealthBar() {
     <//></div>`;
   }
   if (problem?.code === 'RECOVERING') {
-    return html`<${Notice} tone="bad" title=${t('problem.RECOVERING')}>
+    return html`<div class="unreachable"><${Notice} tone="bad" title=${t('problem.RECOVERING')}>
       ${' '}${t('problem.RECOVERING.advice')}
       <${OtherMembers} status=${status} />
-    <//>`;
+    <//></div>`;
   }
   if (leaderlessSince) {
     const title = lost

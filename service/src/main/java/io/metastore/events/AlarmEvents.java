@@ -38,7 +38,8 @@ final class AlarmEvents {
                 + switch (alarm.getAlarm()) {
                     case NOSPACE ->
                             " is raised: the state has reached its quota, and writes are refused;"
-                                    + " compact, defragment and disarm the alarm";
+                                    + " compact, defragment and disarm the alarm, and limit the history"
+                                    + " with auto-compaction-retention";
                     case CORRUPT ->
                             " is raised: members hold different data, and writes are refused; "
                                     + (alarm.getMemberID() == 0

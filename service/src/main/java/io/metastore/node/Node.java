@@ -19,6 +19,7 @@ import io.metastore.node.maintenance.Defragmentation;
 import io.metastore.node.maintenance.HashService;
 import io.metastore.node.maintenance.Maintenance;
 import io.metastore.node.maintenance.PeerHashes;
+import io.metastore.node.maintenance.QuotaWarning;
 import io.metastore.node.maintenance.RevisionTimes;
 import io.metastore.node.maintenance.Verification;
 import io.metastore.node.membership.ClusterView;
@@ -165,13 +166,15 @@ public final class Node implements AutoCloseable {
     }
 
     private Maintenance createMaintenance() {
-        return new Maintenance(
+        Compaction compaction =
                 new Compaction(
                         settings.compaction(),
                         stores.keys(),
                         replication.leadership(),
                         replication.proposals(),
-                        environment),
+                        environment);
+        return new Maintenance(
+                compaction,
                 new Defragmentation(
                         stores.engine(),
                         environment.executors().defragmentation(),
@@ -188,7 +191,12 @@ public final class Node implements AutoCloseable {
                         settings.consensus().directory(),
                         settings.stateDirectory(),
                         environment.wallMillis()),
-                new RevisionTimes(stores.keys()::revision, environment.nanoTime()));
+                new RevisionTimes(stores.keys()::revision, environment.nanoTime()),
+                new QuotaWarning(
+                        stores.engine(),
+                        space.quotaBytes(),
+                        compaction::removedVersions,
+                        environment));
     }
 
     private void defragmented(long tookNanos) {

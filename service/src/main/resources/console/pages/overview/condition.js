@@ -2,6 +2,7 @@ import {html} from '../../lib.js';
 import {sentences, t} from '../../i18n/text.js';
 import {Icon} from '../../parts/icons.js';
 import {link} from '../../routes.js';
+import {percentNearQuota} from './quota.js';
 
 /**
  * What an operator has to know first.
@@ -17,8 +18,8 @@ export function conditionOf(status) {
   const alarm = ['CORRUPT', 'NOSPACE'].find(name =>
     status.errors.some(error => error.includes(name)));
   if (alarm) {
-    const page = 'maintenance';
-    return {tone: 'bad', title: t(`overview.${alarm}`), text: t(`overview.${alarm}.advice`), page};
+    const text = sentences(t(`overview.${alarm}.advice`), alarm === 'NOSPACE' && historyText(status));
+    return {tone: 'bad', title: t(`overview.${alarm}`), text, page: 'maintenance'};
   }
   if (!leader) {
     return {tone: 'bad', title: t('overview.noLeader'), text: t('overview.noLeader.advice', {quorum})};
@@ -31,10 +32,20 @@ export function conditionOf(status) {
       text: spareText(spare), page: 'members',
     };
   }
+  const percent = percentNearQuota(status);
+  if (percent > 0) {
+    return {
+      tone: 'warn', title: t('overview.almostFull', {percent}),
+      text: sentences(t('overview.almostFull.advice'), historyText(status)), page: 'maintenance',
+    };
+  }
   const respond = voters.length === 1
     ? t('overview.single') : sentences(t('overview.all', {count: voters.length}), spareText(spare));
   return {tone: 'good', title: t('overview.healthy'), text: respond};
 }
+
+const historyText = ({member: {historyPercent: percent}}) =>
+  sentences(percent !== undefined && t('overview.history', {percent}), t('overview.retention'));
 
 const spareText = spare =>
   spare > 0 ? t('overview.spare', {count: spare}) : t('overview.noSpare');

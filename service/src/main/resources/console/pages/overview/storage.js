@@ -4,6 +4,7 @@ import {useStore} from '../../api/store.js';
 import {bytes, number, t} from '../../i18n/text.js';
 import {Meter} from '../../parts/controls.js';
 import {link} from '../../routes.js';
+import {percentNearQuota} from './quota.js';
 
 /** How much data there is, and how much more there may be. */
 export function Storage({status}) {
@@ -23,7 +24,7 @@ export function Storage({status}) {
     <p class="used"><strong class="figure">${bytes(dataBytes)}</strong>
       ${limited && html`<span class="quiet">${t('overview.ofQuota', {quota: bytes(quotaBytes)})}</span>`}</p>
     ${limited && html`<${Meter} value=${dataBytes} max=${quotaBytes} label=${t('overview.storage')} />`}
-    ${limited && dataBytes > 0.8 * quotaBytes
+    ${percentNearQuota(status) > 0
       && html`<p class="warn"><a href=${link('maintenance')}>${t('overview.makeSpace')}</a></p>`}
     <dl class="storage-facts">${facts.map(([name, value, format]) => html`
       <div><dt>${name}</dt><dd>${value === undefined ? '–' : format(value)}</dd></div>`)}

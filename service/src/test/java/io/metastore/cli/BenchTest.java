@@ -107,7 +107,7 @@ class BenchTest {
                                 + " etcdserver: mvcc:");
         assertThat(tool.err())
                 .startsWith("metastore: all requests fail; the last error: ")
-                .contains(" is out of space ", "alarm disarm");
+                .contains(" is out of space ", "alarm disarm", "--auto-compaction-retention");
     }
 
     @Test

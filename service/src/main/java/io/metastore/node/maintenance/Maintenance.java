@@ -10,13 +10,17 @@ public record Maintenance(
         HashService hashes,
         BackupService backups,
         DirectoryFigures directories,
-        RevisionTimes revisionTimes) {
+        RevisionTimes revisionTimes,
+        QuotaWarning quotaWarning) {
     /** How often the files of the data directory are counted. */
     static final long DIRECTORY_TICK_MILLIS = 10_000;
 
     public void start(TaskScheduler background) {
         background.every(DIRECTORY_TICK_MILLIS, directories::refresh);
         background.every(RevisionTimes.TICK_MILLIS, revisionTimes::sample);
+        if (quotaWarning.hasQuota()) {
+            background.every(QuotaWarning.TICK_MILLIS, quotaWarning::tick);
+        }
         compaction.start();
     }
 }

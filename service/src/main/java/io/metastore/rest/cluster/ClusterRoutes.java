@@ -22,7 +22,8 @@ public final class ClusterRoutes {
                         node.services().maintenance(),
                         node.services().cluster(),
                         states,
-                        node.stateFigures()::compactRevision);
+                        node.stateFigures()::compactRevision,
+                        node.maintenance().quotaWarning());
         var revision = new RevisionEndpoint(node.maintenance().revisionTimes());
         var members = members(node);
         var leader = new LeaderEndpoint(node.services().cluster(), node.services().remoteMembers());

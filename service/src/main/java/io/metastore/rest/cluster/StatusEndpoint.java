@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.node.maintenance.MaintenanceService;
+import io.metastore.node.maintenance.QuotaWarning;
 import io.metastore.node.membership.ClusterService;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.Ids;
@@ -11,6 +12,7 @@ import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Reply;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
@@ -25,6 +27,7 @@ public final class StatusEndpoint {
     private final ClusterService cluster;
     private final MemberStates states;
     private final LongSupplier compactRevision;
+    private final QuotaWarning quota;
 
     /**
      * @param compactRevision the revision of the last compaction; negative before the first one
@@ -33,7 +36,9 @@ public final class StatusEndpoint {
             MaintenanceService maintenance,
             ClusterService cluster,
             MemberStates states,
-            LongSupplier compactRevision) {
+            LongSupplier compactRevision,
+            QuotaWarning quota) {
+        this.quota = quota;
         this.maintenance = maintenance;
         this.cluster = cluster;
         this.states = states;
@@ -80,7 +85,7 @@ public final class StatusEndpoint {
         json.writeEndObject();
     }
 
-    private static void member(JsonGenerator json, StatusResponse status) throws IOException {
+    private void member(JsonGenerator json, StatusResponse status) throws IOException {
         long id = status.getHeader().getMemberId();
         json.writeObjectFieldStart("member");
         json.writeStringField("id", Ids.text(id));
@@ -91,6 +96,10 @@ public final class StatusEndpoint {
         json.writeNumberField("dataBytes", status.getDbSize());
         json.writeNumberField("dataBytesInUse", status.getDbSizeInUse());
         json.writeNumberField("quotaBytes", status.getDbSizeQuota());
+        OptionalInt history = quota.historyPercent();
+        if (history.isPresent()) {
+            json.writeNumberField("historyPercent", history.getAsInt());
+        }
         json.writeEndObject();
     }
 

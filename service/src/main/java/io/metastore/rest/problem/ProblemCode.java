@@ -100,7 +100,8 @@ public enum ProblemCode {
     NO_SPACE(
             507,
             "The database has no space left",
-            "Compact and defragment, raise the quota or free the disk; then clear the alarm.");
+            "Compact and defragment, raise the quota or free the disk; then clear the alarm."
+                    + " The setting auto-compaction-retention limits the history.");
 
     private final int status;
     private final String title;

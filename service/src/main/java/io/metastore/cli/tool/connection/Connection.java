@@ -121,8 +121,10 @@ public final class Connection implements AutoCloseable {
 
     private String exhausted(String reason) {
         return reason.equals(EtcdError.NO_SPACE.message())
-                ? ("%s is out of space (%s): delete keys, then run etcdctl compact,"
-                                + " defrag and alarm disarm")
+                ? ("%s is out of space (%s): run metastore compaction, defrag and"
+                                + " alarm disarm. Start the members with"
+                                + " --auto-compaction-retention to limit the history."
+                                + " If that frees too little, delete keys")
                         .formatted(endpoint, reason)
                 : refusal(reason);
     }
