@@ -26,11 +26,22 @@ test('a full database is the first thing to see', async t => {
 test('a quota that is almost used up is a warning with a way out', async t => {
   const {page, store, open} = await openConsole(t);
   await withStatus(page, store, ({member}) => {
-    member.dataBytes = 0.9 * member.quotaBytes;
+    member.dataBytes = Math.ceil(0.9 * member.quotaBytes);
+    member.historyPercent = 97;
   });
   await open('overview');
+  await page.getByRole('heading', {name: 'The database is 90% full'}).waitFor();
+  await page.getByText(/History makes up 97% .* auto-compaction-retention/).waitFor();
   await page.getByRole('link', {name: /almost full/}).click();
   await page.getByRole('heading', {name: 'Maintenance', level: 1}).waitFor();
+});
+
+test('a member that waits for a majority says so, and not that there are no keys', async t => {
+  const {page} = await openConsole(t);
+  await answer(page, /\/api\/v1\//, 503, {code: 'RECOVERING'});
+  await page.goto(`${(await sharedMember()).url}/console/#/keys`);
+  await page.getByText('This member waits for a majority of the cluster.').waitFor();
+  assert.equal(await page.getByText('There are no keys yet').count(), 0);
 });
 
 test('without an answer, the last content stays and the page tries again', async t => {

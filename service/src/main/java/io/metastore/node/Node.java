@@ -2,6 +2,7 @@ package io.metastore.node;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AlarmMember;
+import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.apply.Applier;
 import io.metastore.engine.StateStorage;
 import io.metastore.member.Identity;
@@ -226,7 +227,10 @@ public final class Node implements AutoCloseable {
         timer.every(REQUEST_TICK_MILLIS, messages::tick);
         timer.every(LEASE_TICK_MILLIS, leases::tick);
         timer.every(LEASE_TICK_MILLIS, () -> watches.tick(timer.nanoTime()));
-        membership.start(publisher.published(), space.alarms());
+        membership.start(
+                publisher.published(),
+                space.alarms()::raised,
+                id -> space.alarms().clear(id, AlarmType.CORRUPT));
         space.start(background);
         maintenance.start(background);
         Verification verification = verification();

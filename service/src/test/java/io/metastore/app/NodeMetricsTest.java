@@ -74,6 +74,8 @@ class NodeMetricsTest {
             etcd_server_snapshot_apply_in_progress_total 0
             etcd_server_version{server_version="3.7.3"} 1
             metastore_leases 1
+            metastore_member_corrupt 0
+            metastore_member_recovering 1
             metastore_state_native_memory_bytes 0
             metastore_watcher_refusals_total 0
             """;

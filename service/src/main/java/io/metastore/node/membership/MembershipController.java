@@ -1,7 +1,6 @@
 package io.metastore.node.membership;
 
-import io.metastore.api.etcdserverpb.AlarmType;
-import io.metastore.node.admission.Alarms;
+import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.LinearizableReads;
@@ -14,9 +13,12 @@ import io.metastore.peer.RaftMembershipResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.Peer;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /**
  * Creates and runs the components that keep the member list and the Raft configuration in step, and
@@ -67,17 +69,22 @@ public final class MembershipController {
      *
      * @param published completes when the member list is current. The leader does not change the
      *     configuration before: an old list may name members that are lost
+     * @param alarms the raised alarms, for the log
+     * @param clearCorrupt clears the alarm CORRUPT of the member with an id
      */
-    public void start(CompletionStage<Void> published, Alarms alarms) {
+    public void start(
+            CompletionStage<Void> published,
+            Supplier<List<AlarmMember>> alarms,
+            LongFunction<CompletionStage<?>> clearCorrupt) {
         ClusterMonitor monitor =
-                new ClusterMonitor(cluster, health, leadership, alarms::raised, environment);
+                new ClusterMonitor(cluster, health, leadership, alarms, environment);
         CorruptMembers corrupt =
                 new CorruptMembers(
                         cluster,
                         health,
                         leadership,
                         successor -> transfer.move(successor, rules.timeoutMillis()),
-                        removed -> alarms.clear(removed, AlarmType.CORRUPT));
+                        clearCorrupt);
         timer.every(PeerHealth.TICK_MILLIS, health::tick);
         timer.every(RemovalDetector.TICK_MILLIS, removal::tick);
         timer.every(ClusterMonitor.TICK_MILLIS, monitor::tick);

@@ -3,6 +3,7 @@ package io.metastore.cli.etcdctl.command;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.cli.etcdctl.flags.Arguments;
+import io.metastore.cli.tool.connection.Connection;
 import java.util.Optional;
 
 /**
@@ -34,6 +35,10 @@ public final class Remedy {
             case INVALID_ARGUMENT ->
                     RpcErrors.message(request).equals(EtcdError.USER_EMPTY.message())
                             ? Optional.of(SIGN_IN)
+                            : Optional.empty();
+            case RESOURCE_EXHAUSTED ->
+                    RpcErrors.message(request).equals(EtcdError.NO_SPACE.message())
+                            ? Optional.of(Connection.MAKE_SPACE)
                             : Optional.empty();
             default -> Optional.empty();
         };

@@ -2,6 +2,7 @@ package io.metastore.cli.etcdctl.command;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.metastore.cli.tool.connection.Connection;
 
 /** Explains failed requests in the words of etcdctl. */
 public final class RpcErrors {
@@ -21,9 +22,11 @@ public final class RpcErrors {
                 : "rpc error: code = %s desc = %s".formatted(goName(status.getCode()), description);
     }
 
-    /** Whether a member has responded with an error of etcd. */
+    /** Whether a member has responded with an error of etcd, or one of its own. */
     static boolean isOfMember(StatusRuntimeException failure) {
-        return message(failure).startsWith(OF_ETCD);
+        return message(failure).startsWith(OF_ETCD)
+                || String.valueOf(failure.getStatus().getDescription())
+                        .startsWith(Connection.NOT_SERVING);
     }
 
     /** Go writes {@code NotFound} for {@code NOT_FOUND}. */

@@ -24,6 +24,15 @@ import java.util.concurrent.TimeUnit;
 
 /** A connection to a member. Explains its failures to users. */
 public final class Connection implements AutoCloseable {
+    /** How the reason begins when a member runs, but does not serve its data. */
+    public static final String NOT_SERVING = "metastore: ";
+
+    /** What to do when a member is out of space. */
+    public static final String MAKE_SPACE =
+            "Run metastore compaction, defrag and alarm disarm, and start the members with"
+                    + " --auto-compaction-retention to limit the history. If that frees too"
+                    + " little, delete keys, or check the free space on the disk.";
+
     private static final long CLOSE_MILLIS_MAX = 1000;
     private static final Set<Status.Code> SILENCE =
             Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED);
@@ -111,6 +120,9 @@ public final class Connection implements AutoCloseable {
     }
 
     private String unavailable(String reason) {
+        if (reason.startsWith(NOT_SERVING)) {
+            return refusal(reason.substring(NOT_SERVING.length()));
+        }
         // The member is running, but its cluster is unavailable.
         return reason.startsWith("etcdserver: ")
                 ? "%s returned \"%s\". Is a majority of the members running?"
@@ -121,11 +133,7 @@ public final class Connection implements AutoCloseable {
 
     private String exhausted(String reason) {
         return reason.equals(EtcdError.NO_SPACE.message())
-                ? ("%s is out of space (%s): run metastore compaction, defrag and"
-                                + " alarm disarm. Start the members with"
-                                + " --auto-compaction-retention to limit the history."
-                                + " If that frees too little, delete keys")
-                        .formatted(endpoint, reason)
+                ? "%s is out of space (%s). %s".formatted(endpoint, reason, MAKE_SPACE)
                 : refusal(reason);
     }
 
