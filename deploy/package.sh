@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Makes the packages that people install, and builds MetaStore first if necessary.
 #
-# usage: deploy/package.sh [--java HOME] [--output DIRECTORY]
+# usage: deploy/package.sh [--java HOME] [--output DIRECTORY] [--archives-only]
 #
 #   metastore-VERSION.tar.gz              runs with any Java, 17 or newer
 #   metastore-VERSION-linux-ARCH.tar.gz   has its own Java and needs nothing
@@ -11,6 +11,7 @@
 #   --java HOME          JDK that the last two get their Java from, 25 or newer; by default
 #                        $JAVA25_HOME or one in /usr/lib/jvm
 #   --output DIRECTORY   target/packages by default
+#   --archives-only      leaves out the Debian package, and so does not need dpkg-deb
 #
 # SOURCE_DATE_EPOCH sets the time of all files. By default, it is the time of the last commit.
 set -euo pipefail
@@ -23,20 +24,24 @@ fail() {
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 java=${JAVA25_HOME:-$(ls -d /usr/lib/jvm/*25* 2>/dev/null | head -n 1 || true)}
 output=$root/target/packages
+debian=true
 while (($#)); do
     case $1 in
     --help | -h) sed -n '2,/^set/{/^set/d;s/^# \{0,1\}//p}' "${BASH_SOURCE[0]}" && exit ;;
-    --java) java=${2:?--java needs a directory} ;;
-    --output) output=${2:?--output needs a directory} ;;
+    --archives-only) debian=false ;;
+    --java) java=${2:?--java needs a directory} && shift ;;
+    --output) output=${2:?--output needs a directory} && shift ;;
     *) fail "unknown option \"$1\"; see --help" ;;
     esac
-    shift 2
+    shift
 done
 
 # An older Java cannot use a class archive that was made in another directory.
 build=$(sed -n 's/^JAVA_RUNTIME_VERSION="\(.*\)"/\1/p' "$java/release" 2>/dev/null || true)
 ((${build%%[!0-9]*} + 0 >= 25)) || fail "\"$java\" is not a JDK 25 or newer; see --java"
-command -v dpkg-deb >/dev/null || fail "dpkg-deb is missing; it is in Debian's package dpkg"
+if $debian && ! command -v dpkg-deb >/dev/null; then
+    fail "dpkg-deb is missing; install Debian's package dpkg, or use --archives-only"
+fi
 
 version=$("$root/deploy/version.sh")
 machine=$(uname -m)
@@ -55,7 +60,8 @@ stage_program() {
     mkdir -p "$1/lib"
     cp -r "$root/service/target/quarkus-app/." "$root/service/src/main/jvm/jvm.options" "$1/lib"
     rm -f "$1"/lib/metastore.* "$1/lib/quarkus-app-dependencies.txt"
-    cp "$root/metastore" "$root/LICENSE" "$root/CHANGELOG.md" "$1"
+    cp "$root/metastore" "$root/LICENSE" "$root/CHANGELOG.md" "$root/deploy/archive/README.md" "$1"
+    cp -r "$root/docs" "$1"
     set_times "$1"
 }
 
@@ -94,7 +100,9 @@ add_java() {
 }
 
 add_class_archive() {
-    "$1/jre/bin/java" -cp "$1/lib/quarkus-run.jar" io.metastore.cli.archive.ClassArchive "@$1/lib/jvm.options"
+    # As in the launcher: the storage and network libraries use native code and memory outside the heap.
+    "$1/jre/bin/java" --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED \
+        -cp "$1/lib/quarkus-run.jar" io.metastore.cli.archive.ClassArchive "@$1/lib/jvm.options"
     echo "$build anywhere" >"$1/lib/metastore.aot.java"
     rm -f "$1/lib/metastore.archive.lock"
     chmod 644 "$1"/lib/metastore.*
@@ -106,7 +114,8 @@ pack_debian() {
     mkdir -p "$tree"/{DEBIAN,etc/metastore,usr/bin,usr/lib/systemd/system,usr/share/doc/metastore}
     cp -a "$1" "$tree/usr/lib/metastore"
     mv "$tree/usr/lib/metastore/LICENSE" "$tree/usr/share/doc/metastore/copyright"
-    mv "$tree/usr/lib/metastore/CHANGELOG.md" "$tree/usr/share/doc/metastore"
+    mv "$tree"/usr/lib/metastore/{CHANGELOG.md,docs} "$tree/usr/share/doc/metastore"
+    rm "$tree/usr/lib/metastore/README.md"
     ln -s ../lib/metastore/metastore "$tree/usr/bin/metastore"
     install -m 644 "$from/metastore.yaml" "$tree/etc/metastore"
     install -m 644 "$from/metastore.service" "$tree/usr/lib/systemd/system"
@@ -142,10 +151,13 @@ say "creating the class archive"
 add_class_archive "$own"
 set_times "$own"
 wait "$packing"
-say "packing it with Java, and for Debian"
+say "packing it with Java"
 pack "$work/own" "$output/$name-linux-$machine.tar.gz" &
 packing=$!
-pack_debian "$own"
+if $debian; then
+    say "packing it for Debian"
+    pack_debian "$own"
+fi
 wait "$packing"
 (cd "$output" && sha256sum metastore[-_]* >SHA256SUMS && ls -sh1 metastore[-_]*)
 say "the packages are in $output"

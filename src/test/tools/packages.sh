@@ -12,8 +12,10 @@ source "$here/store.sh"
 root=$(cd "$here/../../.." && pwd)
 packages=${1:-$root/target/packages}
 
-if [[ ! -f $packages/SHA256SUMS ]]; then
-    "$root/deploy/package.sh" --output "$packages"
+if ! grep -qs '\.deb$' "$packages/SHA256SUMS"; then
+    said=$("$root/deploy/package.sh" --output "$packages" 2>&1) || store_fail "$said"
+    echo "$said"
+    [[ $said != *WARNING* ]] || store_fail "deploy/package.sh has printed warnings"
 fi
 packages=$(cd "$packages" && pwd)
 (cd "$packages" && sha256sum --check --quiet SHA256SUMS)
@@ -40,12 +42,23 @@ try_member() {
     store_stop
 }
 
+# The README and the help only name pages that are in the archive.
+check_pages() {
+    local home=${store_launcher%/*} pages page
+    pages=$({ cat "$home/README.md" && "$store_launcher" server --help && "$store_launcher" bench --help; } |
+        grep -o 'docs/[a-z-]*\.md')
+    for page in $pages; do
+        [[ -f $home/$page ]] || store_fail "the archive lacks $page"
+    done
+}
+
 # Its member keeps its data on disk, and so needs the library of this platform.
 try_archive() {
     local place=$store_directory/$1 flags=(--storage rocksdb)
     mkdir "$place"
     tar -C "$place" -xzf "$packages/$1"
     store_launcher=$place/metastore-$version/metastore
+    check_pages
     if [[ $store_scheme == https ]]; then
         "$store_launcher" cert ca --dir "$place/certs" >/dev/null
         "$store_launcher" cert member node --dir "$place/certs" >/dev/null

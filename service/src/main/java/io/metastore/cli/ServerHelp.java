@@ -56,7 +56,9 @@ final class ServerHelp {
                 "Not available in this version; the server refuses to start with" + " them",
                 SettingStatus.BLOCKED,
                 text);
-        return text.append("\ndocs/configuration.md describes every setting.\n").toString();
+        return text.append(
+                        "\nThe manual describes every setting: docs/configuration.md in the archive or the\nsources, or in /usr/share/doc/metastore.\n")
+                .toString();
     }
 
     private static void topic(Topic topic, StringBuilder text) {
