@@ -64,21 +64,7 @@ final class Flags {
     }
 
     private static Setting setting(String name) {
-        if (name.startsWith("experimental-")) {
-            throw removed(name);
-        }
         return SettingsTable.find(name).orElseThrow(() -> unknown(name));
-    }
-
-    private static SettingException removed(String name) {
-        String plain = name.substring("experimental-".length());
-        String instead =
-                SettingsTable.find(plain).isPresent()
-                        ? "; use --" + plain
-                        : "; it may now be a feature gate, see --feature-gates";
-        return new SettingException(
-                "--%s was removed in etcd 3.7 like every experimental flag%s"
-                        .formatted(name, instead));
     }
 
     private static SettingException unknown(String name) {

@@ -38,6 +38,7 @@ final class SettingsResolver {
             Map<String, String> properties) {
         var resolver = new SettingsResolver();
         var merged = resolver.merge(arguments, environment, properties);
+        ExperimentalSettings.replace(merged, resolver.warnings);
         merged.values().forEach(resolver::judge);
         linesForPrograms(merged);
         var expanded = ShortForms.expand(merged);
@@ -142,7 +143,8 @@ final class SettingsResolver {
     private static String missing(Setting setting) {
         return switch (setting.topic()) {
             case DISCOVERY ->
-                    "this version has no discovery; list the members in --initial-cluster";
+                    "this version cannot use a discovery service; use --initial-cluster or"
+                            + " --discovery-srv";
             default -> "this version does not support it; start without it";
         };
     }

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads settings from environment variables. As in etcd, an empty variable counts as not set. */
 final class Variables {
@@ -86,7 +87,7 @@ final class Variables {
 
     private static Map<String, Setting> byVariable(
             String prefix, java.util.function.Predicate<Setting> which) {
-        return SettingsTable.all().stream()
+        return Stream.concat(SettingsTable.all().stream(), SettingsTable.experimental().stream())
                 .filter(which)
                 .collect(Collectors.toMap(s -> s.variable(prefix), Function.identity()));
     }

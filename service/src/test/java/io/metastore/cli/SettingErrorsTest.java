@@ -23,8 +23,8 @@ class SettingErrorsTest {
             --pre-vote=maybe | pre-vote: bad value "maybe" (from flag --pre-vote); allowed: true or false
             --grpc-keepalive-interval 10 | grpc-keepalive-interval: bad value "10" (from flag --grpc-keepalive-interval); allowed: a duration with its unit such as 100ms, 5s or 1h30m (the unit is missing)
             --log-format xml | log-format: bad value "xml" (from flag --log-format); allowed: one of console, json
-            --experimental-corrupt-check-time 1s | --experimental-corrupt-check-time was removed in etcd 3.7 like every experimental flag; use --corrupt-check-time
-            --experimental-enable-lease-checkpoint | --experimental-enable-lease-checkpoint was removed in etcd 3.7 like every experimental flag; it may now be a feature gate, see --feature-gates
+            --experimental-corrupt-check-time 1 | experimental-corrupt-check-time: bad value "1" (from flag --experimental-corrupt-check-time); allowed: a duration with its unit such as 100ms, 5s or 1h30m (the unit is missing)
+            --experimental-enable-v2v3 a | unknown flag --experimental-enable-v2v3 (see metastore server --help)
             --storage disk | storage: bad value "disk" (from flag --storage); allowed: one of memory, rocksdb
             --listen-client-urls https://127.0.0.1:1 --advertise-client-urls https://127.0.0.1:1 | TLS key/cert (--cert-file, --key-file) must be provided for client url https://127.0.0.1:1 with HTTPS scheme
             --listen-client-urls https://127.0.0.1:1 --advertise-client-urls https://127.0.0.1:1 --cert-file a | cert-file and key-file must both be present or both absent

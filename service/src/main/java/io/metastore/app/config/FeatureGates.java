@@ -71,6 +71,11 @@ public final class FeatureGates {
         }
     }
 
+    /** Whether the text names a gate. */
+    public boolean contains(String name) {
+        return given.containsKey(name);
+    }
+
     /** Whether a gate of the alpha stage is on. */
     boolean isOn(String name, boolean byDefault) {
         return given.getOrDefault(name, given.getOrDefault(ALL_ALPHA, byDefault));

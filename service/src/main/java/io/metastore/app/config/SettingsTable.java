@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * All settings by name, in the order of help and documentation. The only place that defines a name,
@@ -14,6 +15,9 @@ import java.util.Optional;
 public final class SettingsTable {
     private static final int COLUMNS = 5;
     private static final Map<String, Setting> BY_NAME = read();
+    private static final Map<String, Setting> EXPERIMENTAL =
+            ExperimentalNames.settings()
+                    .collect(Collectors.toUnmodifiableMap(Setting::name, setting -> setting));
 
     private SettingsTable() {}
 
@@ -22,9 +26,15 @@ public final class SettingsTable {
         return BY_NAME.values();
     }
 
-    /** The setting of that name. */
+    /** The settings that have {@link ExperimentalNames}. */
+    public static Collection<Setting> experimental() {
+        return EXPERIMENTAL.values();
+    }
+
+    /** The setting of that name, which may be an experimental one. */
     public static Optional<Setting> find(String name) {
-        return Optional.ofNullable(BY_NAME.get(name));
+        return Optional.ofNullable(BY_NAME.get(name))
+                .or(() -> Optional.ofNullable(EXPERIMENTAL.get(name)));
     }
 
     /** The setting of that name, which must be one. */

@@ -82,7 +82,11 @@ final class ConfigurationPage {
             ## All settings
 
             The status "refused at start" means that the server does not start if the setting has any value but its default,
-            because ignoring it would put data or secrets at risk. etcd 3.7 removed all `experimental-*` flags; they are refused too.
+            because ignoring it would put data or secrets at risk.
+
+            The `experimental-*` settings of etcd 3.5 and 3.6 work as flags, variables and keys of the file, with a warning that
+            names their successor: the setting without the prefix, or a feature gate. If both are given, the successor counts.
+            `experimental-enable-v2v3` has none and is unknown.
             """;
 
     private ConfigurationPage() {}
