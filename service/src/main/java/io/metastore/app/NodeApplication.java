@@ -1,6 +1,8 @@
 package io.metastore.app;
 
 import io.metastore.app.config.NodeConfig;
+import io.metastore.app.config.UnixSocket;
+import io.metastore.app.start.ServiceManager;
 import io.metastore.app.stop.OrderlyStop;
 import io.metastore.app.stop.StopSignals;
 import io.metastore.connection.ConnectionExtension;
@@ -79,11 +81,24 @@ public final class NodeApplication implements QuarkusApplication {
             warnOfQuota(config.space().quotaBytes());
             vertx.setPeriodic(config.raft().electionTimeoutMillis(), tick -> requireLeader.check());
             node.ready().thenRun(this::announce);
+            UnixSocket.ofServiceManager().map(ServiceManager::new).ifPresent(this::report);
             vertx.setTimer(StartMemory.DELAY_MILLIS, done -> releaseMemory());
             Quarkus.waitForExit();
             LogOutputs.ending();
         }
         return 0;
+    }
+
+    private void report(ServiceManager manager) {
+        long timer =
+                vertx.setPeriodic(
+                        config.raft().heartbeatIntervalMillis(),
+                        tick -> {
+                            if (!node.leadership().isKnown()) {
+                                manager.withoutLeader();
+                            }
+                        });
+        node.ready().thenRunAsync(manager::serving).thenRun(() -> vertx.cancelTimer(timer));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // it does not fail

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,11 @@ public final class Member implements AutoCloseable {
      * @param moreFlags flags for this start only; they take precedence
      */
     public void start(String... moreFlags) {
+        start(Map.of(), moreFlags);
+    }
+
+    /** The same with further environment variables. */
+    public void start(Map<String, String> variables, String... moreFlags) {
         if (isAlive()) {
             throw new IllegalStateException(name() + " runs already");
         }
@@ -50,10 +56,11 @@ public final class Member implements AutoCloseable {
         command.addAll(config.flags());
         command.addAll(List.of(moreFlags));
         log.mark();
+        var builder = new ProcessBuilder(command);
+        builder.environment().putAll(variables);
         try {
             process =
-                    new ProcessBuilder(command)
-                            .redirectErrorStream(true)
+                    builder.redirectErrorStream(true)
                             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.path().toFile()))
                             .start();
         } catch (IOException e) {

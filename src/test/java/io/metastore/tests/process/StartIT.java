@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -86,7 +87,7 @@ final class StartIT {
     @Test
     void whoever_reaches_a_member_that_starts_finds_it_ready() {
         Member member = launcher.prepare().member(0);
-        member.start();
+        member.start(Map.of("NOTIFY_SOCKET", launcher.newDirectory().resolve("none").toString()));
         // The first response, however early.
         var answer = new AtomicInteger();
         Await.until(
@@ -97,6 +98,12 @@ final class StartIT {
                     return answer.get() != 0 || !member.isAlive();
                 });
         assertThat(answer.get()).isEqualTo(200);
+        // Nobody listens there, so the attempt is in the log.
+        Await.until(
+                "an attempt to tell systemd",
+                Duration.ofSeconds(60),
+                () -> member.log().sinceMark().contains("notify systemd"));
+        assertThat(member.log().sinceMark()).doesNotContain("UnsatisfiedLinkError");
     }
 
     /** The status of the readiness probe, or 0 if there is no response. */

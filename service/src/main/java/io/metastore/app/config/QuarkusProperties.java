@@ -29,7 +29,8 @@ public final class QuarkusProperties {
                         .anyMatch(UnixSocket::is);
         // Only the native transport knows them; without need nothing native is loaded.
         properties.put("quarkus.vertx.prefer-native-transport", Boolean.toString(sockets));
-        properties.put("io.netty.transport.noNative", Boolean.toString(!sockets));
+        boolean notifies = UnixSocket.ofServiceManager().isPresent();
+        properties.put("io.netty.transport.noNative", Boolean.toString(!sockets && !notifies));
         URI client = urls.listenClient().get(0);
         if (UnixSocket.is(client)) {
             properties.put("quarkus.http.host-enabled", "false");

@@ -1,6 +1,7 @@
 package io.metastore.app.config;
 
 import java.net.URI;
+import java.util.Optional;
 
 /**
  * URLs of sockets in the file system. As etcd's clients do, takes what follows {@code unix://} for
@@ -19,5 +20,10 @@ public final class UnixSocket {
     public static String path(URI url) {
         String path = url.toString().substring(url.getScheme().length() + "://".length());
         return path.contains("/") ? path : "./" + path;
+    }
+
+    /** The socket at which systemd waits for this process to start, if it does. */
+    public static Optional<String> ofServiceManager() {
+        return Optional.ofNullable(System.getenv("NOTIFY_SOCKET")).filter(name -> !name.isEmpty());
     }
 }

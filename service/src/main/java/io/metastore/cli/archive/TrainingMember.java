@@ -30,7 +30,8 @@ import java.util.regex.Pattern;
 record TrainingMember(Path directory, int plainPort, int tlsPort, int peerPort) {
     private static final Duration VALIDITY = Duration.ofDays(1);
     private static final Pattern SETTING =
-            Pattern.compile("(METASTORE|ETCD|ETCDCTL)_.*|_?(JAVA_TOOL|JDK_JAVA|JAVA)_OPTIONS");
+            Pattern.compile(
+                    "(METASTORE|ETCD|ETCDCTL)_.*|_?(JAVA_TOOL|JDK_JAVA|JAVA)_OPTIONS|NOTIFY_SOCKET");
 
     /** Uses free local ports. */
     static TrainingMember in(Path directory) {
