@@ -1,5 +1,6 @@
 package io.metastore.app;
 
+import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.command.DataOwner;
 import io.metastore.datadir.ClusterFile;
@@ -46,7 +47,9 @@ final class MemberIdentity {
             throw new MemberRemovedException(owner.getMemberId());
         }
         DataOwner first = owner.toBuilder().clearForcedNewCluster().build();
-        if (!owner.getJoined() && !first.equals(NodeSettingsMapping.identity(config).owner())) {
+        if (!owner.getJoined()
+                && config.cluster().srv().isEmpty()
+                && !first.equals(NodeSettingsMapping.identity(config).owner())) {
             LOG.warnf(
                     "ignoring the settings for a new cluster: %s already belongs to"
                             + " member %s of cluster %s",
@@ -66,13 +69,19 @@ final class MemberIdentity {
     }
 
     private static Identity first(NodeConfig config, Optional<Certificates> peers) {
+        List<InitialMember> members =
+                config.cluster()
+                        .srv()
+                        .map(srv -> DiscoveredMembers.find(config, srv))
+                        .orElse(config.cluster().members());
         try (BootstrapClient calls = new BootstrapClient(peers, ANSWER_MILLIS)) {
             ClusterJoin cluster =
-                    NodeSettingsMapping.join(config, (peer, request) -> ask(calls, peer, request));
+                    NodeSettingsMapping.join(
+                            config, members, (peer, request) -> ask(calls, peer, request));
             if (config.cluster().existing()) {
                 return cluster.join(MemberIdentity::pause);
             }
-            Identity flags = NodeSettingsMapping.identity(config);
+            Identity flags = NodeSettingsMapping.identity(config, members);
             cluster.requireNew(flags.memberId());
             return flags;
         }

@@ -101,25 +101,33 @@ final class NodeSettingsMapping {
 
     /** The identity that the flags describe, for a cluster that begins now. */
     static Identity identity(NodeConfig config) {
+        return identity(config, config.cluster().members());
+    }
+
+    /** The identity in a cluster that begins now with these members. */
+    static Identity identity(NodeConfig config, List<InitialMember> members) {
         return Identity.derive(
                 config.member().name(),
                 texts(config.urls().advertiseClient()),
-                peerUrls(config),
+                peerUrls(members),
                 config.cluster().token());
     }
 
-    /** The question to the other members, as the flags name them. */
-    static ClusterJoin join(NodeConfig config, BiFunction<Peer, byte[], Optional<byte[]>> ask) {
+    /** The question to the other members, as the flags or DNS name them. */
+    static ClusterJoin join(
+            NodeConfig config,
+            List<InitialMember> members,
+            BiFunction<Peer, byte[], Optional<byte[]>> ask) {
         return new ClusterJoin(
                 config.member().name(),
                 texts(config.urls().advertiseClient()),
-                peerUrls(config),
+                peerUrls(members),
                 ask);
     }
 
-    private static Map<String, List<String>> peerUrls(NodeConfig config) {
+    private static Map<String, List<String>> peerUrls(List<InitialMember> members) {
         Map<String, List<String>> peerUrls = new LinkedHashMap<>();
-        for (InitialMember member : config.cluster().members()) {
+        for (InitialMember member : members) {
             peerUrls.put(member.name(), texts(member.peerUrls()));
         }
         return peerUrls;

@@ -25,6 +25,7 @@ class SettingErrorsTest {
             --log-format xml | log-format: bad value "xml" (from flag --log-format); allowed: one of console, json
             --experimental-corrupt-check-time 1 | experimental-corrupt-check-time: bad value "1" (from flag --experimental-corrupt-check-time); allowed: a duration with its unit such as 100ms, 5s or 1h30m (the unit is missing)
             --experimental-enable-v2v3 a | unknown flag --experimental-enable-v2v3 (see metastore server --help)
+            --discovery-srv a.test --initial-cluster default=http://a:1 | discovery-srv: DNS names the members, so it cannot be combined with initial-cluster or cluster
             --storage disk | storage: bad value "disk" (from flag --storage); allowed: one of memory, rocksdb
             --listen-client-urls https://127.0.0.1:1 --advertise-client-urls https://127.0.0.1:1 | TLS key/cert (--cert-file, --key-file) must be provided for client url https://127.0.0.1:1 with HTTPS scheme
             --listen-client-urls https://127.0.0.1:1 --advertise-client-urls https://127.0.0.1:1 --cert-file a | cert-file and key-file must both be present or both absent

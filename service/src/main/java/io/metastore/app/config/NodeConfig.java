@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -159,6 +160,7 @@ public record NodeConfig(
      *
      * @param token part of the ids of cluster and members
      * @param members all of them in the order given, this one included
+     * @param srv where DNS has the members; {@code members} then contains only this one
      * @param existing whether a member without data joins a cluster that runs already
      * @param strictReconfiguration whether changes of members that risk the majority are refused
      * @param learnersMax learners allowed in the cluster
@@ -168,6 +170,7 @@ public record NodeConfig(
     public record Cluster(
             String token,
             List<InitialMember> members,
+            Optional<Srv> srv,
             boolean existing,
             boolean strictReconfiguration,
             int learnersMax,
@@ -177,6 +180,13 @@ public record NodeConfig(
             members = List.copyOf(members);
         }
     }
+
+    /**
+     * The SRV records of a cluster.
+     *
+     * @param name tells the clusters of one domain apart; may be empty
+     */
+    public record Srv(String domain, String name) {}
 
     /** Times and counts of consensus; a count is of log entries. */
     public record Raft(

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -106,12 +107,20 @@ public final class NodeConfigMapping {
     /** Like etcd, takes its default text for "not given", so that the name alone is enough. */
     private static NodeConfig.Cluster cluster(SettingValues values, NodeConfig.Urls urls) {
         var self = new InitialMember(values.text("name"), urls.advertisePeer());
+        Optional<String> listed =
+                values.given("initial-cluster").filter(text -> !text.equals(ETCD_CLUSTER_DEFAULT));
+        String srvName = values.text("discovery-srv-name");
+        Optional<NodeConfig.Srv> srv =
+                values.given("discovery-srv").map(domain -> new NodeConfig.Srv(domain, srvName));
+        if (listed.isPresent() && srv.isPresent()) {
+            throw new SettingException(
+                    "discovery-srv: DNS names the members, so it cannot be combined with"
+                            + " initial-cluster or cluster");
+        }
         return new NodeConfig.Cluster(
                 values.text("initial-cluster-token"),
-                values.given("initial-cluster")
-                        .filter(text -> !text.equals(ETCD_CLUSTER_DEFAULT))
-                        .map(InitialMember::parse)
-                        .orElse(List.of(self)),
+                listed.map(InitialMember::parse).orElse(List.of(self)),
+                srv,
                 values.text("initial-cluster-state").equals("existing"),
                 values.flag("strict-reconfig-check"),
                 values.count("max-learners"),

@@ -39,8 +39,8 @@ final class StartingRows {
             discovery|text||BLOCKED|URL of the v2 discovery service, which etcd has removed.
             discovery-token|text||BLOCKED|Token of the cluster at the discovery service.
             discovery-endpoints|list||BLOCKED|Endpoints of the discovery service.
-            discovery-srv|text||BLOCKED|DNS domain with SRV records for the members.
-            discovery-srv-name|text||BLOCKED|Suffix for the name of the SRV records.
+            discovery-srv|text||EFFECTIVE|DNS domain whose SRV records _etcd-server-ssl._tcp and _etcd-server._tcp name the members at the first start, in place of initial-cluster.
+            discovery-srv-name|text||EFFECTIVE|Suffix for the name of the SRV records, such as blue for _etcd-server-blue._tcp.
             discovery-dial-timeout|duration|2s|ACCEPTED|Timeout for connecting to the discovery service.
             discovery-request-timeout|duration|5s|ACCEPTED|Timeout for requests to the discovery service.
             discovery-keepalive-time|duration|2s|ACCEPTED|Time between pings to the discovery service.

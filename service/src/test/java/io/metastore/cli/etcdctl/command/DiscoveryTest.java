@@ -5,13 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.cli.etcdctl.flags.Arguments;
 import io.metastore.cli.tool.Endpoint;
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
+import io.metastore.peer.FakeNameServer;
 import java.io.IOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,21 +14,18 @@ import org.junit.jupiter.api.Test;
 
 /** A name server that knows one member with TLS and one without. */
 final class DiscoveryTest {
-    private DatagramSocket server;
+    private FakeNameServer server;
 
     @BeforeEach
     void start() throws IOException {
-        server = new DatagramSocket(0, InetAddress.getLoopbackAddress());
-        System.setProperty(Discovery.SERVER, "dns://127.0.0.1:" + server.getLocalPort());
-        Thread thread = new Thread(this::answer, "dns");
-        thread.setDaemon(true);
-        thread.start();
+        server = new FakeNameServer();
+        server.put("_etcd-client-ssl._tcp.known.test", "m1.known.test:2379");
+        server.put("_etcd-client._tcp.known.test", "m1.known.test:2379");
     }
 
     @AfterEach
     void stop() {
         server.close();
-        System.clearProperty(Discovery.SERVER);
     }
 
     private static String endpoints(String... flags) {
@@ -65,49 +57,5 @@ final class DiscoveryTest {
     void a_domain_without_records_is_an_error() {
         assertThatThrownBy(() -> endpoints("--discovery-srv=unknown.test"))
                 .hasMessageContaining("lookup _etcd-client-ssl._tcp.unknown.test: ");
-    }
-
-    private void answer() {
-        var question = new DatagramPacket(new byte[512], 512);
-        try {
-            while (true) {
-                server.receive(question);
-                byte[] answer = answer(Arrays.copyOf(question.getData(), question.getLength()));
-                server.send(new DatagramPacket(answer, answer.length, question.getSocketAddress()));
-            }
-        } catch (IOException closed) {
-            // The test has ended.
-        }
-    }
-
-    private static byte[] answer(byte[] question) throws IOException {
-        boolean known = new String(question, "ISO-8859-1").contains("\u0005known");
-        var bytes = new ByteArrayOutputStream();
-        var answer = new DataOutputStream(bytes);
-        answer.write(question, 0, 2);
-        // A response, with an error for other domains; one question, and one record or none.
-        answer.writeShort(known ? 0x8180 : 0x8183);
-        answer.writeShort(1);
-        answer.writeShort(known ? 1 : 0);
-        answer.writeInt(0);
-        int end = 12;
-        while (question[end] != 0) {
-            end += question[end] + 1;
-        }
-        answer.write(question, 12, end + 5 - 12);
-        if (known) {
-            byte[] host = "\u0002m1\u0005known\u0004test\u0000".getBytes("ISO-8859-1");
-            // The name of the question, SRV, IN, an hour.
-            answer.writeShort(0xC00C);
-            answer.writeShort(33);
-            answer.writeShort(1);
-            answer.writeInt(3600);
-            answer.writeShort(6 + host.length);
-            answer.writeShort(10);
-            answer.writeShort(1);
-            answer.writeShort(2379);
-            answer.write(host);
-        }
-        return bytes.toByteArray();
     }
 }
