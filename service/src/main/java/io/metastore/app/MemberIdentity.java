@@ -9,6 +9,7 @@ import io.metastore.node.membership.ClusterJoin;
 import io.metastore.node.membership.MemberRemovedException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.BootstrapClient;
+import io.metastore.raft.jraft.network.StoredPeers;
 import io.metastore.tls.Certificates;
 import java.net.URI;
 import java.util.List;
@@ -46,6 +47,7 @@ final class MemberIdentity {
         if (owner.getRemoved()) {
             throw new MemberRemovedException(owner.getMemberId());
         }
+        checkScheme(config, owner, peers);
         DataOwner first = owner.toBuilder().clearForcedNewCluster().build();
         if (!owner.getJoined()
                 && config.cluster().srv().isEmpty()
@@ -60,6 +62,23 @@ final class MemberIdentity {
         List<String> clientUrls =
                 config.urls().advertiseClient().stream().map(URI::toString).toList();
         return Identity.of(owner, config.member().name(), clientUrls);
+    }
+
+    private static void checkScheme(
+            NodeConfig config, DataOwner owner, Optional<Certificates> peers) {
+        List<Peer> initial = owner.getCluster().getMembersList().stream().map(Peer::of).toList();
+        PeerSchemeCheck.check(
+                config,
+                owner.getMemberId(),
+                StoredPeers.read(config.member().walDirectory(), initial),
+                others -> {
+                    try (BootstrapClient calls = new BootstrapClient(peers, ANSWER_MILLIS)) {
+                        return ClusterJoin.addressesOf(
+                                owner.getMemberId(),
+                                others,
+                                (peer, request) -> ask(calls, peer, request));
+                    }
+                });
     }
 
     /** Records that the member was removed, so that its data is never used again. */

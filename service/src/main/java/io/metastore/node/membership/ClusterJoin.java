@@ -93,6 +93,17 @@ public final class ClusterJoin {
         }
     }
 
+    /** Where each of the others that responds reaches a member. */
+    public static List<Peer> addressesOf(
+            long memberId, List<Peer> others, BiFunction<Peer, byte[], Optional<byte[]>> ask) {
+        return others.stream()
+                .flatMap(other -> ask.apply(other, REQUEST).stream())
+                .flatMap(answer -> parse(answer).getMembersList().stream())
+                .filter(member -> member.getID() == memberId)
+                .map(Peer::of)
+                .toList();
+    }
+
     private Optional<ClusterResponse> firstAnswer() {
         return peerUrls.entrySet().stream()
                 .filter(member -> !member.getKey().equals(name))
