@@ -37,6 +37,19 @@ final class ErrorMessages {
         return new ObjectStoreException(location + ": " + unreachable(failure), failure);
     }
 
+    /** Creates the exception for missing credentials, with the explanation of the SDK. */
+    ObjectStoreException of(ObjectLocation location, ConfiguredCredentials.Failure failure) {
+        String words =
+                "there are no credentials for %s from %s".formatted(store, failure.getMessage());
+        Throwable cause = failure.getCause();
+        if (cause != null) {
+            words += ": " + reason(cause);
+            String deepest = reason(root(cause));
+            words += words.contains(deepest) ? "" : " (" + deepest + ")";
+        }
+        return new ObjectStoreException(location + ": " + words, failure);
+    }
+
     private String refused(
             ObjectLocation location, String permission, AwsServiceException failure) {
         String code = code(failure);
@@ -54,8 +67,8 @@ final class ErrorMessages {
                     "%s does not accept the session token (%s); get new credentials"
                             .formatted(store, code);
             case "AccessDenied", "AllAccessDisabled" ->
-                    "access denied by %s; the credentials need %s on this object, and s3:ListBucket on the bucket"
-                            .formatted(store, permission);
+                    "access denied by %s; the credentials need %s on this object, and s3:ListBucket on the bucket; with a KMS key, also kms:GenerateDataKey and kms:Decrypt (%s)"
+                            .formatted(store, permission, failure.awsErrorDetails().errorMessage());
             case "RequestTimeTooSkewed" ->
                     "the clock of this machine differs too much from that of " + store;
             case "PermanentRedirect", "AuthorizationHeaderMalformed", "IllegalLocationConstraint" ->
@@ -88,20 +101,22 @@ final class ErrorMessages {
 
     /** Explains a request without a response. The reason is in a cause of the SDK's exception. */
     private String unanswered(SdkException failure) {
-        String message = String.valueOf(failure.getMessage());
-        if (message.contains("Unable to load credentials")) {
-            return "there are no credentials for %s; %s".formatted(store, CREDENTIALS);
-        }
-        return failure.getCause() == null ? message : unreachable(failure);
+        return failure.getCause() == null
+                ? String.valueOf(failure.getMessage())
+                : unreachable(failure);
     }
 
     private String unreachable(Throwable failure) {
+        return "cannot reach %s: %s; check --s3-endpoint or AWS_ENDPOINT_URL_S3"
+                .formatted(store, reason(root(failure)));
+    }
+
+    private static Throwable root(Throwable failure) {
         Throwable cause = failure;
         for (int depth = 0; cause.getCause() != null && depth < CAUSES_MAX; depth++) {
             cause = cause.getCause();
         }
-        return "cannot reach %s: %s; check --s3-endpoint or AWS_ENDPOINT_URL_S3"
-                .formatted(store, reason(cause));
+        return cause;
     }
 
     private static String reason(Throwable cause) {

@@ -30,6 +30,11 @@ public record ObjectLocation(String bucket, String key) {
                 slash < 0 ? "" : rest.substring(slash + 1));
     }
 
+    /** Whether the bucket is one of S3 Express One Zone. AWS reserves this suffix for them. */
+    boolean isInDirectoryBucket() {
+        return bucket.endsWith("--x-s3");
+    }
+
     @Override
     public String toString() {
         return SCHEME + bucket + "/" + key;

@@ -7,9 +7,13 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
  * A multipart upload with one part in memory at a time. The object appears, and replaces an
@@ -21,11 +25,16 @@ public final class ObjectUpload implements AutoCloseable {
     private static final int PART_BYTES_MIN = 16 * 1024 * 1024;
 
     private static final int PARTS_MAX = 10_000;
+    private static final int NOT_FOUND = 404;
     private static final String PERMISSION = "s3:PutObject";
+
+    /** The metadata by which an upload recognizes its object. */
+    private static final String MARK = "metastore-upload";
 
     private final S3Client client;
     private final Requests requests;
     private final ObjectLocation location;
+    private final String mark = UUID.randomUUID().toString();
     private final String id;
     private final byte[] part;
     private final List<CompletedPart> parts = new ArrayList<>();
@@ -45,7 +54,8 @@ public final class ObjectUpload implements AutoCloseable {
                                 client.createMultipartUpload(
                                                 request ->
                                                         request.bucket(location.bucket())
-                                                                .key(location.key()))
+                                                                .key(location.key())
+                                                                .metadata(Map.of(MARK, mark)))
                                         .uploadId());
     }
 
@@ -69,17 +79,42 @@ public final class ObjectUpload implements AutoCloseable {
     /** Completes the upload, which makes the object visible. */
     public void complete() {
         send();
-        requests.send(
-                location,
-                PERMISSION,
-                () ->
-                        client.completeMultipartUpload(
-                                request ->
-                                        request.bucket(location.bucket())
-                                                .key(location.key())
-                                                .uploadId(id)
-                                                .multipartUpload(all -> all.parts(parts))));
-        completed = true;
+        completed = requests.send(location, PERMISSION, this::join);
+    }
+
+    private boolean join() {
+        try {
+            client.completeMultipartUpload(
+                    request ->
+                            request.bucket(location.bucket())
+                                    .key(location.key())
+                                    .uploadId(id)
+                                    .multipartUpload(all -> all.parts(parts)));
+            return true;
+        } catch (S3Exception e) {
+            // If a response is lost, the request is repeated and finds the upload gone.
+            if (e.statusCode() == NOT_FOUND && isStored()) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    /** Whether the object is known to be the result of this upload. */
+    private boolean isStored() {
+        try {
+            var response =
+                    client.getObjectAsBytes(
+                                    request ->
+                                            request.bucket(location.bucket())
+                                                    .key(location.key())
+                                                    .range("bytes=0-0"))
+                            .response();
+            return response.metadata().entrySet().stream()
+                    .anyMatch(e -> MARK.equalsIgnoreCase(e.getKey()) && mark.equals(e.getValue()));
+        } catch (S3Exception missingOrUnreadable) {
+            return false;
+        }
     }
 
     private void send() {
@@ -113,7 +148,11 @@ public final class ObjectUpload implements AutoCloseable {
         partBytes = 0;
     }
 
-    private String digest(int length) {
+    /** Null for directory buckets, which do not support MD5. */
+    private @Nullable String digest(int length) {
+        if (location.isInDirectoryBucket()) {
+            return null;
+        }
         try {
             MessageDigest digest = MessageDigest.getInstance("MD5");
             digest.update(part, 0, length);

@@ -29,6 +29,8 @@ final class Requests {
         for (int tries = 1; ; tries++) {
             try {
                 return request.get();
+            } catch (ConfiguredCredentials.Failure e) {
+                throw explanations.of(location, e);
             } catch (SdkException e) {
                 throw explanations.of(location, permission, e);
             } catch (UncheckedIOException e) {

@@ -1,6 +1,8 @@
 package io.metastore.s3;
 
 import java.time.Duration;
+import java.util.Optional;
+import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkClientException;
@@ -23,13 +25,20 @@ final class StoreClients {
     private StoreClients() {}
 
     static S3Client client(StoreSettings settings) {
+        Region region = region(settings);
+        if (configuredRegion().isEmpty()) {
+            // The SDK creates the client for roles itself. Without a region, that client would
+            // ask the machine for one, and then go to AWS despite AWS_ENDPOINT_URL_STS.
+            System.setProperty(SdkSystemSetting.AWS_REGION.property(), region.id());
+        }
         S3ClientBuilder builder =
                 S3Client.builder()
                         .httpClientBuilder(
                                 UrlConnectionHttpClient.builder()
                                         .connectionTimeout(CONNECT_TIMEOUT)
                                         .socketTimeout(SILENCE_MAX))
-                        .region(region(settings))
+                        .region(region)
+                        .credentialsProvider(ConfiguredCredentials.find())
                         .forcePathStyle(settings.isPathStyle())
                         // Sign each part as a whole, because not all stores support signed chunks.
                         .serviceConfiguration(
@@ -50,15 +59,20 @@ final class StoreClients {
      * a bucket.
      */
     private static Region region(StoreSettings settings) {
-        if (settings.region() != null) {
-            return Region.of(settings.region());
-        }
+        return settings.region() != null
+                ? Region.of(settings.region())
+                : configuredRegion().orElse(Region.US_EAST_1);
+    }
+
+    private static Optional<Region> configuredRegion() {
         try {
-            return new AwsRegionProviderChain(
-                            new SystemSettingsRegionProvider(), new AwsProfileRegionProvider())
-                    .getRegion();
+            return Optional.of(
+                    new AwsRegionProviderChain(
+                                    new SystemSettingsRegionProvider(),
+                                    new AwsProfileRegionProvider())
+                            .getRegion());
         } catch (SdkClientException nothingNamesOne) {
-            return Region.US_EAST_1;
+            return Optional.empty();
         }
     }
 }
