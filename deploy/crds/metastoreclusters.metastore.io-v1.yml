@@ -935,6 +935,15 @@ spec:
               tls:
                 description: "Encrypts all connections; {} is enough."
                 properties:
+                  clients:
+                    description: "With an issuer: Cluster accepts only client certificates\
+                      \ for this cluster, Issuer all of the issuer's authority. Default:\
+                      \ Cluster, but a running cluster first gives its clients 30\
+                      \ days to load such certificates."
+                    enum:
+                    - "Cluster"
+                    - "Issuer"
+                    type: "string"
                   issuer:
                     description: "Issuer of cert-manager for all certificates (default:\
                       \ an authority that the operator creates for this cluster)."

@@ -14,10 +14,9 @@ spec:
     spec:
       serviceAccountName: metastore-operator
       enableServiceLinks: false
+      # The user is that of the image, unless the platform assigns one, as OpenShift does.
       securityContext:
         runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
         seccompProfile:
           type: RuntimeDefault
       affinity:

@@ -44,16 +44,17 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [list, watch, create, patch, delete]
+  # Only events say why the pod of a job was rejected.
   - apiGroups: [""]
     resources: [events]
-    verbs: [create]
+    verbs: [list, create]
   # Certificates of clusters with TLS. It cannot list secrets, but read each one whose name it knows.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch]
   - apiGroups: [cert-manager.io]
     resources: [certificates]
-    verbs: [create, patch]
+    verbs: [list, create, patch, delete]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -21,11 +21,14 @@ spec:
   backoffLimit: 2
   template:
     metadata:
+      annotations:
+        note: "kept"
       labels:
         app.kubernetes.io/component: "backup"
         app.kubernetes.io/instance: "large"
         app.kubernetes.io/managed-by: "metastore-operator"
         app.kubernetes.io/name: "metastore"
+        team: "storage"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -35,6 +38,11 @@ spec:
         - "/backup/monday-99999999.db"
         - "--force"
         - "--endpoints=http://large-client.team.svc:2379"
+        env:
+        - name: "_JAVA_OPTIONS"
+          value: ""
+        - name: "TZ"
+          value: "UTC"
         image: "example.com/metastore:2.0.0"
         name: "backup"
         resources:
@@ -57,6 +65,9 @@ spec:
         - mountPath: "/tmp"
           name: "tmp"
       enableServiceLinks: false
+      nodeSelector:
+        disk: "ssd"
+      priorityClassName: "high"
       restartPolicy: "Never"
       securityContext:
         fsGroup: 10001

@@ -20,6 +20,7 @@ spec:
   commonName: "secure"
   dnsNames:
   - "*.secure-peers.team.svc"
+  - "*.secure-peers.team.svc.cluster.local"
   - "secure-client"
   - "secure-client.team"
   - "secure-client.team.svc"

@@ -18,6 +18,8 @@ metadata:
 spec:
   secretName: "secure.alice"
   commonName: "alice"
+  dnsNames:
+  - "user.secure-client.team.svc"
   usages:
   - "digital signature"
   - "client auth"

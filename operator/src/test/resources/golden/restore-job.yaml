@@ -19,11 +19,14 @@ spec:
   backoffLimit: 2
   template:
     metadata:
+      annotations:
+        note: "kept"
       labels:
         app.kubernetes.io/component: "restore"
         app.kubernetes.io/instance: "large"
         app.kubernetes.io/managed-by: "metastore-operator"
         app.kubernetes.io/name: "metastore"
+        team: "storage"
     spec:
       automountServiceAccountToken: false
       containers:
@@ -36,6 +39,11 @@ spec:
         - "--initial-cluster=large-0=http://large-0.large-peers.team.svc:2380"
         - "--initial-advertise-peer-urls=http://large-0.large-peers.team.svc:2380"
         - "--initial-cluster-token=team/large"
+        env:
+        - name: "_JAVA_OPTIONS"
+          value: "-Xmx2g"
+        - name: "TZ"
+          value: "UTC"
         image: "example.com/metastore:2.0.0"
         name: "restore"
         resources:
@@ -60,6 +68,9 @@ spec:
         - mountPath: "/tmp"
           name: "tmp"
       enableServiceLinks: false
+      nodeSelector:
+        disk: "ssd"
+      priorityClassName: "high"
       restartPolicy: "Never"
       securityContext:
         fsGroup: 10001

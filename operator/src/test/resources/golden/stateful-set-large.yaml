@@ -17,7 +17,7 @@ metadata:
     uid: "11111111-2222-3333-4444-555555555555"
 spec:
   persistentVolumeClaimRetentionPolicy:
-    whenDeleted: "Delete"
+    whenDeleted: "Retain"
     whenScaled: "Retain"
   podManagementPolicy: "Parallel"
   replicas: 5
@@ -30,7 +30,7 @@ spec:
   template:
     metadata:
       annotations:
-        metastore.io/template: "a22f9fb3700dc191"
+        metastore.io/template: "d296f0050f8914df"
         note: "kept"
       labels:
         app.kubernetes.io/component: "member"
@@ -67,6 +67,7 @@ spec:
         - "--initial-cluster-token=team/large"
         - "--quota-backend-bytes=2147483648"
         - "--auto-compaction-retention=1h"
+        - "--host-whitelist=*,large-client,large-client.team,large-client.team.svc,large-client.team.svc.cluster.local,$(POD_NAME).large-peers,$(POD_NAME).large-peers.team,$(POD_NAME).large-peers.team.svc.cluster.local"
         - "--snapshot-count=20000"
         env:
         - name: "POD_NAME"

@@ -30,7 +30,7 @@ spec:
   template:
     metadata:
       annotations:
-        metastore.io/template: "f5091b6d9a640ad2"
+        metastore.io/template: "1532ffb06ab73cbd"
       labels:
         app.kubernetes.io/component: "member"
         app.kubernetes.io/instance: "small"
@@ -63,6 +63,7 @@ spec:
         - "--initial-cluster=$(JOIN_MEMBERS)"
         - "--initial-cluster-state=$(JOIN_STATE)"
         - "--initial-cluster-token=team/small"
+        - "--host-whitelist=*,small-client,small-client.team,small-client.team.svc,small-client.team.svc.cluster.local,$(POD_NAME).small-peers,$(POD_NAME).small-peers.team,$(POD_NAME).small-peers.team.svc.cluster.local"
         env:
         - name: "POD_NAME"
           valueFrom:

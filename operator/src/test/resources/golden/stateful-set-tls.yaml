@@ -30,7 +30,7 @@ spec:
   template:
     metadata:
       annotations:
-        metastore.io/template: "0ef50530d610b329"
+        metastore.io/template: "47813f18c7720f65"
       labels:
         app.kubernetes.io/component: "member"
         app.kubernetes.io/instance: "secure"
@@ -72,6 +72,7 @@ spec:
         - "--peer-trusted-ca-file=/etc/metastore/tls/ca.crt"
         - "--peer-client-cert-auth"
         - "--peer-cert-allowed-hostname=secure-0.secure-peers.team.svc"
+        - "--client-cert-allowed-hostname=user.secure-client.team.svc,secure-client.team.svc"
         env:
         - name: "POD_NAME"
           valueFrom:

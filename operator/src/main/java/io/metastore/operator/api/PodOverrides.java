@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Changes to the operator's template for the pods of members. */
+/** Changes to the operator's template for the pods of members and of their jobs. */
 public record PodOverrides(
         @JsonPropertyDescription("Additional labels.") @Nullable Map<String, String> labels,
         @JsonPropertyDescription("Additional annotations.")

@@ -10,16 +10,20 @@ import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Optional;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -28,6 +32,8 @@ import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
@@ -92,6 +98,39 @@ public final class Authority {
     }
 
     /**
+     * The same authority with a key identifier in its certificate, which strict clients demand.
+     * Name and key stay, so both versions of the certificate verify all that either has issued.
+     *
+     * @return empty if it has one already
+     */
+    public Optional<Authority> withKeyIdentifier() {
+        X509Certificate present = own.parse();
+        if (has(present, Extension.subjectKeyIdentifier)
+                || !present.getIssuerX500Principal().equals(present.getSubjectX500Principal())) {
+            return Optional.empty();
+        }
+        try {
+            var holder = new JcaX509CertificateHolder(present);
+            Instant now = clock.instant();
+            Duration left = Duration.between(now, present.getNotAfter().toInstant());
+            var builder =
+                    builder(
+                            holder.getSubject(),
+                            holder.getSubject(),
+                            present.getPublicKey(),
+                            now,
+                            left);
+            for (ASN1ObjectIdentifier id : holder.getExtensions().getExtensionOIDs()) {
+                builder.addExtension(holder.getExtension(id));
+            }
+            String certificate = signed(builder, ownKey(), ownKey()).certificate();
+            return Optional.of(new Authority(new Issued(certificate, own.key()), clock));
+        } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
+            throw new IllegalStateException("the authority cannot be renewed", e);
+        }
+    }
+
+    /**
      * Issues a certificate with a new key.
      *
      * @param hosts DNS names of a server; empty for clients
@@ -113,6 +152,7 @@ public final class Authority {
                                     Extension.extendedKeyUsage,
                                     false,
                                     new ExtendedKeyUsage(purposes));
+            builder.addExtension(Extension.authorityKeyIdentifier, false, ownIdentifier());
             if (!hosts.isEmpty()) {
                 builder.addExtension(Extension.subjectAlternativeName, false, names(hosts));
             }
@@ -122,26 +162,48 @@ public final class Authority {
         }
     }
 
-    /** Whether a certificate must be replaced: it expires soon, or another authority issued it. */
-    public boolean isOutdated(Issued issued) {
+    /**
+     * Whether a certificate must be replaced: it expires soon, another authority issued it, or it
+     * lacks one of the hosts or the identifier of this authority's key.
+     */
+    public boolean isOutdated(Issued issued, List<String> hosts) {
         try {
-            issued.parse().verify(own.parse().getPublicKey());
-            Instant expiry = issued.parse().getNotAfter().toInstant();
-            return clock.instant().plus(RENEWAL).isAfter(expiry);
+            X509Certificate certificate = issued.parse();
+            certificate.verify(own.parse().getPublicKey());
+            return clock.instant().plus(RENEWAL).isAfter(certificate.getNotAfter().toInstant())
+                    || !issued.hosts().containsAll(hosts)
+                    || !has(certificate, Extension.authorityKeyIdentifier);
         } catch (GeneralSecurityException | IllegalArgumentException unusable) {
             return true;
         }
     }
 
+    private static boolean has(X509Certificate certificate, ASN1ObjectIdentifier extension) {
+        return certificate.getExtensionValue(extension.getId()) != null;
+    }
+
+    /** Without the serial number, which would tie certificates to one version of the authority. */
+    private AuthorityKeyIdentifier ownIdentifier() throws GeneralSecurityException {
+        return new AuthorityKeyIdentifier(
+                new JcaX509ExtensionUtils()
+                        .createAuthorityKeyIdentifier(own.parse())
+                        .getKeyIdentifierOctets());
+    }
+
     private static X509v3CertificateBuilder builder(
-            X500Name issuer, X500Name subject, PublicKey key, Instant now, Duration validity) {
+            X500Name issuer, X500Name subject, PublicKey key, Instant now, Duration validity)
+            throws GeneralSecurityException, IOException {
         return new JcaX509v3CertificateBuilder(
-                issuer,
-                new BigInteger(SERIAL_BITS, RANDOM),
-                Date.from(now.minus(CLOCK_DIFFERENCE_MAX)),
-                Date.from(now.plus(validity)),
-                subject,
-                key);
+                        issuer,
+                        new BigInteger(SERIAL_BITS, RANDOM),
+                        Date.from(now.minus(CLOCK_DIFFERENCE_MAX)),
+                        Date.from(now.plus(validity)),
+                        subject,
+                        key)
+                .addExtension(
+                        Extension.subjectKeyIdentifier,
+                        false,
+                        new JcaX509ExtensionUtils().createSubjectKeyIdentifier(key));
     }
 
     private static Issued signed(

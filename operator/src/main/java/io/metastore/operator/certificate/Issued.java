@@ -5,6 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import org.bouncycastle.asn1.x509.GeneralName;
 
 /**
  * A certificate with its private key, both in PEM format.
@@ -24,6 +27,25 @@ public record Issued(String certificate, String key) {
                             .generateCertificate(
                                     new ByteArrayInputStream(
                                             certificate.getBytes(StandardCharsets.UTF_8)));
+        } catch (CertificateException e) {
+            throw new IllegalArgumentException("not a certificate", e);
+        }
+    }
+
+    /**
+     * The DNS names in the certificate.
+     *
+     * @throws IllegalArgumentException if it is malformed
+     */
+    public List<String> hosts() {
+        try {
+            Collection<List<?>> names = parse().getSubjectAlternativeNames();
+            return names == null
+                    ? List.of()
+                    : names.stream()
+                            .filter(name -> name.get(0).equals(GeneralName.dNSName))
+                            .map(name -> (String) name.get(1))
+                            .toList();
         } catch (CertificateException e) {
             throw new IllegalArgumentException("not a certificate", e);
         }

@@ -90,7 +90,8 @@ public final class Backups {
                                 resources(),
                                 names.tls()
                                         ? BackupAccess.joined(access.mounts(), List.of(certificate))
-                                        : access.mounts()));
+                                        : access.mounts()),
+                        JobOverrides.besideMembers(cluster.getSpec().podOrNone()));
         job.getSpec().setActiveDeadlineSeconds(JOB_SECONDS_MAX);
         return job;
     }

@@ -41,7 +41,9 @@ public final class Certificate extends CustomResource<Certificate.Spec, Void>
                 new Spec(
                         profile.secret(),
                         profile.commonName(),
-                        profile.hosts(),
+                        profile.hosts().isEmpty()
+                                ? OwnClients.hostsOfUser(cluster)
+                                : profile.hosts(),
                         profile.hosts().isEmpty()
                                 ? List.of("digital signature", "client auth")
                                 : List.of("digital signature", "server auth", "client auth"),

@@ -33,14 +33,10 @@ public record CertificateProfile(String secret, String commonName, List<String> 
     }
 
     private static List<String> hosts(Names names) {
-        String client = names.clientService() + "." + names.namespace();
-        return List.of(
-                names.host("*"),
-                names.clientService(),
-                client,
-                client + ".svc",
-                client + ".svc.cluster.local",
-                // For kubectl port-forward.
-                "localhost");
+        List<String> hosts = new ArrayList<>(List.of(names.host("*"), names.fullHost("*")));
+        hosts.addAll(names.clientHosts());
+        // For kubectl port-forward.
+        hosts.add("localhost");
+        return hosts;
     }
 }

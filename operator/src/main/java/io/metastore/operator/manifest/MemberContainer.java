@@ -18,6 +18,7 @@ import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.PodOverrides;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** The container of a member's pod. */
@@ -31,6 +32,7 @@ final class MemberContainer {
     static final String DATA_DIRECTORY = MOUNT + "/data";
 
     private static final String ANYWHERE = "0.0.0.0";
+    private static final String HOSTS = "host-whitelist";
 
     /** Half an hour, because a member loads its snapshot and replays its log before it is ready. */
     private static final int START_TRIES_MAX = 900;
@@ -94,9 +96,40 @@ final class MemberContainer {
         if (spec.quota() != null) {
             args.add("--quota-backend-bytes=" + bytes(spec.quota()));
         }
-        new TreeMap<>(spec.optionsOrEmpty())
-                .forEach((option, value) -> args.add("--%s=%s".formatted(option, value)));
+        options(cluster).forEach((option, value) -> args.add("--%s=%s".formatted(option, value)));
         return args;
+    }
+
+    /** The user's options. In two lists of names, the operator adds its own. */
+    private static Map<String, String> options(MetaStoreCluster cluster) {
+        Names names = Names.of(cluster);
+        Map<String, String> options = new TreeMap<>(cluster.getSpec().optionsOrEmpty());
+        if (!names.tls() && !hasHostsInEnv(cluster.getSpec().podOrNone())) {
+            // Without TLS, the HTTP interface serves only hosts that are named, despite the "*".
+            options.putIfAbsent(HOSTS, "*");
+            append(options, HOSTS, names.clientHosts());
+            String pod = "$(POD_NAME)." + names.peerService();
+            append(
+                    options,
+                    HOSTS,
+                    List.of(pod, pod + "." + names.namespace(), names.fullHost("$(POD_NAME)")));
+        }
+        if (OwnClients.areRequired(cluster)) {
+            append(
+                    options,
+                    "client-cert-allowed-hostname",
+                    List.of(names.userHost(), names.clientHost()));
+        }
+        return options;
+    }
+
+    /** A flag would override the variable. */
+    private static boolean hasHostsInEnv(PodOverrides pod) {
+        return userEnv(pod).stream().anyMatch(v -> v.getName().endsWith("_HOST_WHITELIST"));
+    }
+
+    private static void append(Map<String, String> options, String option, List<String> values) {
+        options.merge(option, String.join(",", values), (first, then) -> first + "," + then);
     }
 
     static long bytes(String quantity) {
@@ -116,6 +149,13 @@ final class MemberContainer {
                         .build());
         env.add(fromJoinList("JOIN_MEMBERS", JoinLists.MEMBERS, joinList));
         env.add(fromJoinList("JOIN_STATE", JoinLists.STATE, joinList));
+        env.addAll(userEnv(pod));
+        return env;
+    }
+
+    /** The variables that the user has asked for. */
+    static List<EnvVar> userEnv(PodOverrides pod) {
+        List<EnvVar> env = new ArrayList<>();
         if (pod.javaOptions() != null) {
             // These options come after those of the image and override them. JAVA_TOOL_OPTIONS
             // would come before.

@@ -76,8 +76,7 @@ public final class MemberPods {
                 .withNewSpec()
                 .withContainers(MemberContainer.of(cluster, images))
                 .withVolumes(volumes(names))
-                .withSecurityContext(
-                        pod.securityContext() == null ? security() : pod.securityContext())
+                .withSecurityContext(security(pod))
                 .withAutomountServiceAccountToken(false)
                 .withEnableServiceLinks(false)
                 .withTerminationGracePeriodSeconds(
@@ -111,11 +110,14 @@ public final class MemberPods {
         return volumes;
     }
 
-    private static Map<String, String> orEmpty(@Nullable Map<String, String> map) {
+    static Map<String, String> orEmpty(@Nullable Map<String, String> map) {
         return map == null ? Map.of() : map;
     }
 
-    static PodSecurityContext security() {
+    static PodSecurityContext security(PodOverrides pod) {
+        if (pod.securityContext() != null) {
+            return pod.securityContext();
+        }
         return new PodSecurityContextBuilder()
                 .withRunAsNonRoot(true)
                 .withRunAsUser(USER)

@@ -1,6 +1,7 @@
 package io.metastore.operator.manifest;
 
 import io.metastore.operator.api.MetaStoreCluster;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -26,6 +27,9 @@ public record Names(String namespace, String cluster, boolean tls) {
     public static final String DUE_ANNOTATION = "metastore.io/due";
 
     static final String VOLUME = "data";
+    static final String MEMBER_COMPONENT = "member";
+
+    private static final String USUAL_DOMAIN = ".cluster.local";
 
     public static Names of(MetaStoreCluster cluster) {
         return new Names(
@@ -45,6 +49,23 @@ public record Names(String namespace, String cluster, boolean tls) {
     /** The host name for clients in any namespace. */
     public String clientHost() {
         return "%s.%s.svc".formatted(clientService(), namespace);
+    }
+
+    /** The names of the client service, from the shortest to the full one. */
+    List<String> clientHosts() {
+        return List.of(
+                clientService(),
+                clientService() + "." + namespace,
+                clientHost(),
+                clientHost() + USUAL_DOMAIN);
+    }
+
+    /**
+     * Marks the certificates of this cluster's users. No host has this name, and it does not match
+     * the names of the members.
+     */
+    public String userHost() {
+        return "user." + clientHost();
     }
 
     String clientUrl() {
@@ -110,6 +131,10 @@ public record Names(String namespace, String cluster, boolean tls) {
         return "%s.%s.%s.svc".formatted(pod, peerService(), namespace);
     }
 
+    String fullHost(String pod) {
+        return host(pod) + USUAL_DOMAIN;
+    }
+
     public String peerUrl(int ordinal) {
         return url(host(ordinal), Ports.PEER);
     }
@@ -129,7 +154,7 @@ public record Names(String namespace, String cluster, boolean tls) {
                         INSTANCE_LABEL,
                         cluster,
                         COMPONENT_LABEL,
-                        "member"));
+                        MEMBER_COMPONENT));
     }
 
     /** The labels of all objects that belong to the cluster. */

@@ -36,6 +36,7 @@ public final class Restores {
                         BackupAccess.joined(args, access.options()),
                         access.variables(),
                         cluster.getSpec().resources(),
-                        BackupAccess.joined(List.of(data), access.mounts())));
+                        BackupAccess.joined(List.of(data), access.mounts())),
+                JobOverrides.asFirstMember(cluster.getSpec().podOrNone()));
     }
 }

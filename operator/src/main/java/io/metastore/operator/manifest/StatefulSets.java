@@ -32,8 +32,8 @@ public final class StatefulSets {
                 .withNewUpdateStrategy()
                 .withType("OnDelete")
                 .endUpdateStrategy()
-                .withNewPersistentVolumeClaimRetentionPolicy(
-                        storage.deletesWhenDeleted() ? "Delete" : "Retain", "Retain")
+                // The claims outlive the set; see VolumeOwners.
+                .withNewPersistentVolumeClaimRetentionPolicy("Retain", "Retain")
                 .withNewSelector()
                 .withMatchLabels(names.selector())
                 .endSelector()

@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.PodOverrides;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -59,31 +60,43 @@ final class ToolJobs {
         return labels;
     }
 
-    static Job job(ObjectMeta metadata, MetaStoreCluster cluster, Images images, Tool tool) {
+    static Job job(
+            ObjectMeta metadata,
+            MetaStoreCluster cluster,
+            Images images,
+            Tool tool,
+            JobOverrides overrides) {
         return new JobBuilder()
                 .withMetadata(metadata)
                 .withNewSpec()
                 .withBackoffLimit(TRIES_AGAIN_MAX)
-                .withTemplate(template(cluster, images, tool))
+                .withTemplate(template(cluster, images, tool, overrides))
                 .endSpec()
                 .build();
     }
 
-    private static PodTemplateSpec template(MetaStoreCluster cluster, Images images, Tool tool) {
+    private static PodTemplateSpec template(
+            MetaStoreCluster cluster, Images images, Tool tool, JobOverrides overrides) {
         PodOverrides pod = cluster.getSpec().podOrNone();
+        Map<String, String> labels = new TreeMap<>(overrides.labels());
+        labels.putAll(labels(cluster, tool.component()));
         return new PodTemplateSpecBuilder()
                 .withNewMetadata()
-                .withLabels(labels(cluster, tool.component()))
+                .withLabels(labels)
+                .withAnnotations(new TreeMap<>(MemberPods.orEmpty(pod.annotations())))
                 .endMetadata()
                 .withNewSpec()
                 .withRestartPolicy("Never")
                 .withServiceAccountName(pod.serviceAccountName())
                 .withAutomountServiceAccountToken(false)
                 .withEnableServiceLinks(false)
-                .withSecurityContext(MemberPods.security())
+                .withSecurityContext(MemberPods.security(pod))
                 .withImagePullSecrets(pod.imagePullSecrets())
+                .withNodeSelector(pod.nodeSelector())
+                .withAffinity(overrides.affinity())
                 .withTolerations(pod.tolerations())
-                .withContainers(container(images.of(cluster.getSpec()), tool))
+                .withPriorityClassName(pod.priorityClassName())
+                .withContainers(container(images.of(cluster.getSpec()), tool, overrides))
                 .withVolumes(volumes(tool))
                 .endSpec()
                 .build();
@@ -100,7 +113,10 @@ final class ToolJobs {
         return volumes;
     }
 
-    private static Container container(String image, Tool tool) {
+    private static Container container(String image, Tool tool, JobOverrides overrides) {
+        Map<String, EnvVar> env = new LinkedHashMap<>();
+        overrides.env().forEach(variable -> env.put(variable.getName(), variable));
+        tool.variables().forEach(variable -> env.put(variable.getName(), variable));
         List<VolumeMount> mounts = new ArrayList<>();
         tool.mounts().forEach(mount -> mounts.add(mount(mount.volume().getName(), mount.path())));
         mounts.add(mount(MemberContainer.TEMPORARY, "/tmp"));
@@ -108,7 +124,7 @@ final class ToolJobs {
                 .withName(tool.component())
                 .withImage(image)
                 .withArgs(tool.args())
-                .withEnv(tool.variables())
+                .withEnv(List.copyOf(env.values()))
                 .withResources(tool.resources())
                 .withSecurityContext(MemberContainer.security())
                 // The pod's status, which the operator reads, then contains the reason for a

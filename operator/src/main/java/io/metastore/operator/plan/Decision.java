@@ -22,6 +22,7 @@ public sealed interface Decision {
         Paused,
         Starting,
         Restoring,
+        RestoreStuck,
         RestoreFailed,
         QuorumLost,
         Electing,

@@ -45,7 +45,7 @@ final class Start {
     }
 
     private static Optional<Decision> restore(ObservedState state) {
-        return switch (state.restore()) {
+        return switch (state.restore().stage()) {
             case NotWanted, Done -> Optional.empty();
             case Due ->
                     Optional.of(
@@ -53,13 +53,21 @@ final class Start {
                                     new Step.BeginRestore(),
                                     "restore the backup to the volume of the first member"));
             case Running -> Optional.of(new Wait(Reason.Restoring, "the backup is being restored"));
+            case Stuck ->
+                    Optional.of(
+                            new Blocked(
+                                    Reason.RestoreStuck,
+                                    ("the job of the restore cannot start: %s. If you correct this in"
+                                                    + " the cluster's spec, delete the job afterwards")
+                                            .formatted(state.restore().cause())));
             case Failed ->
                     Optional.of(
                             new Blocked(
                                     Reason.RestoreFailed,
-                                    "the backup could not be restored: check the log of the"
-                                            + " job, then delete the cluster and create it again with"
-                                            + " another backup"));
+                                    ("the backup could not be restored: %s. Delete the job to try"
+                                                    + " again, or create the cluster again with another"
+                                                    + " backup")
+                                            .formatted(state.restore().cause())));
         };
     }
 

@@ -1,6 +1,5 @@
 package io.metastore.operator.reconcile;
 
-import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.metastore.operator.api.BackupPhase;
@@ -16,15 +15,14 @@ import org.jspecify.annotations.Nullable;
 /** Starts the job for a backup and tracks its progress. */
 @ApplicationScoped
 public class BackupJobs {
-    private static final String JOB_LABEL = "batch.kubernetes.io/job-name";
-    private static final int MESSAGE_LENGTH_MAX = 500;
-
     private final KubernetesClient client;
     private final Images images;
+    private final JobTroubles troubles;
 
     BackupJobs(KubernetesClient client, Images images) {
         this.client = client;
         this.images = images;
+        this.troubles = new JobTroubles(client);
     }
 
     /** Takes the next step for an unfinished backup and returns its status. */
@@ -76,14 +74,21 @@ public class BackupJobs {
 
     private BackupStatus follow(MetaStoreBackup backup, Job job) {
         return switch (JobState.of(job)) {
-            case RUNNING -> status(backup, BackupPhase.Running, null, null);
+            case RUNNING ->
+                    status(
+                            backup,
+                            BackupPhase.Running,
+                            null,
+                            troubles.obstacle(job)
+                                    .map(cause -> "the job cannot start: " + cause)
+                                    .orElse(null));
             case COMPLETE ->
                     status(
                             backup,
                             BackupPhase.Completed,
                             job.getStatus().getCompletionTime(),
                             null);
-            case FAILED -> status(backup, BackupPhase.Failed, null, lastWords(job));
+            case FAILED -> status(backup, BackupPhase.Failed, null, troubles.lastWords(job));
         };
     }
 
@@ -94,25 +99,5 @@ public class BackupJobs {
             @Nullable String message) {
         String file = Backups.file(backup);
         return new BackupStatus(phase, file, backup.getSpec().location(file), completedAt, message);
-    }
-
-    /** The last lines that a pod of the job has printed. */
-    private String lastWords(Job job) {
-        return client
-                .pods()
-                .inNamespace(job.getMetadata().getNamespace())
-                .withLabel(JOB_LABEL, job.getMetadata().getName())
-                .list()
-                .getItems()
-                .stream()
-                .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-                .flatMap(container -> Optional.ofNullable(container.getState()).stream())
-                .flatMap(state -> Optional.ofNullable(state.getTerminated()).stream())
-                .map(ContainerStateTerminated::getMessage)
-                .filter(message -> message != null && !message.isBlank())
-                .map(String::strip)
-                .map(m -> m.substring(Math.max(0, m.length() - MESSAGE_LENGTH_MAX)))
-                .findFirst()
-                .orElseGet(() -> "see job " + job.getMetadata().getName());
     }
 }

@@ -15,6 +15,10 @@ import io.metastore.operator.manifest.TlsSecrets;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,17 +50,60 @@ public class CertificateKeeper {
         if (issuer == null) {
             issue(cluster);
         } else {
-            CertificateProfile.of(cluster)
-                    .forEach(profile -> apply(Certificate.of(cluster, issuer, profile)));
+            request(cluster, issuer);
         }
         looks.succeeded(cluster);
+    }
+
+    /** Whether the cluster rejects the clients of other clusters; empty without TLS. */
+    Optional<Separation> separation(MetaStoreCluster cluster) {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        return Separation.of(cluster, () -> secretsWithoutUserHost(cluster), now);
+    }
+
+    private List<String> secretsWithoutUserHost(MetaStoreCluster cluster) {
+        Names names = Names.of(cluster);
+        return CertificateProfile.of(cluster).stream()
+                .filter(profile -> profile.hosts().isEmpty())
+                .map(
+                        p ->
+                                client.secrets()
+                                        .inNamespace(names.namespace())
+                                        .withName(p.secret())
+                                        .get())
+                .filter(secret -> secret != null && lacks(secret, names.userHost()))
+                .map(secret -> secret.getMetadata().getName())
+                .toList();
+    }
+
+    private static boolean lacks(Secret secret, String host) {
+        try {
+            return !issued(secret).hosts().contains(host);
+        } catch (IllegalArgumentException notIssuedYet) {
+            return true;
+        }
+    }
+
+    /** Also withdraws the requests for removed users, which cert-manager would renew forever. */
+    private void request(MetaStoreCluster cluster, Issuer issuer) {
+        List<CertificateProfile> profiles = CertificateProfile.of(cluster);
+        profiles.forEach(profile -> apply(Certificate.of(cluster, issuer, profile)));
+        List<String> wanted = profiles.stream().map(CertificateProfile::secret).toList();
+        Names names = Names.of(cluster);
+        var requests = client.resources(Certificate.class).inNamespace(names.namespace());
+        for (Certificate request : requests.withLabels(names.labels()).list().getItems()) {
+            String name = request.getMetadata().getName();
+            if (request.hasOwnerReferenceFor(cluster) && !wanted.contains(name)) {
+                requests.withName(name).delete();
+            }
+        }
     }
 
     private void issue(MetaStoreCluster cluster) {
         Authority authority = authority(cluster);
         for (CertificateProfile profile : CertificateProfile.of(cluster)) {
             Secret present = secret(cluster, profile.secret());
-            if (present == null || authority.isOutdated(issued(present))) {
+            if (present == null || authority.isOutdated(issued(present), profile.hosts())) {
                 Issued issued = authority.issue(profile.commonName(), profile.hosts());
                 apply(manifest(cluster, profile.secret(), authority, issued));
             }
@@ -67,7 +114,10 @@ public class CertificateKeeper {
         Names names = Names.of(cluster);
         Secret present = secret(cluster, names.authoritySecret());
         if (present != null) {
-            return new Authority(issued(present), clock);
+            Authority found = new Authority(issued(present), clock);
+            Optional<Authority> amended = found.withKeyIdentifier();
+            amended.ifPresent(a -> apply(manifest(cluster, names.authoritySecret(), a, a.own())));
+            return amended.orElse(found);
         }
         Authority created = Authority.create(names.cluster() + " CA", clock);
         // Fails if there is one by now. Replacing an authority would lock everybody out.

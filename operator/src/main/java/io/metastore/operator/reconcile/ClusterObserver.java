@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.metastore.operator.api.ClusterSpec;
 import io.metastore.operator.api.MetaStoreCluster;
@@ -19,6 +20,7 @@ import io.metastore.operator.plan.DesiredState;
 import io.metastore.operator.plan.Fleet;
 import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.plan.Restore;
+import io.metastore.operator.plan.Restore.Stage;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ public class ClusterObserver {
     private final MemberConnections connections;
     private final PodReports podReports;
     private final Images images;
+    private final JobTroubles troubles;
 
     ClusterObserver(
             KubernetesClient client,
@@ -45,6 +48,7 @@ public class ClusterObserver {
         this.connections = connections;
         this.podReports = podReports;
         this.images = images;
+        this.troubles = new JobTroubles(client);
     }
 
     Observation observe(MetaStoreCluster cluster) {
@@ -115,7 +119,7 @@ public class ClusterObserver {
 
     private Restore restore(MetaStoreCluster cluster, Names names) {
         if (cluster.getSpec().restore() == null) {
-            return Restore.NotWanted;
+            return new Restore(Stage.NotWanted);
         }
         return Optional.ofNullable(
                         client.batch()
@@ -124,8 +128,19 @@ public class ClusterObserver {
                                 .inNamespace(names.namespace())
                                 .withName(names.restoreJob())
                                 .get())
-                .map(Observations::restore)
-                .orElse(Restore.Due);
+                .map(this::restore)
+                .orElse(new Restore(Stage.Due));
+    }
+
+    private Restore restore(Job job) {
+        return switch (JobState.of(job)) {
+            case RUNNING ->
+                    troubles.obstacle(job)
+                            .map(cause -> new Restore(Stage.Stuck, cause))
+                            .orElse(new Restore(Stage.Running));
+            case COMPLETE -> new Restore(Stage.Done);
+            case FAILED -> new Restore(Stage.Failed, troubles.lastWords(job));
+        };
     }
 
     private Optional<Fleet> fleet(Names names) {

@@ -135,6 +135,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         if (cluster.getMetadata().getDeletionTimestamp() != null) {
             return UpdateControl.noUpdate();
         }
+        Optional<String> volumes = security.keepVolumes(cluster);
         if (!cluster.getSpec().isPaused()) {
             context.managedWorkflowAndDependentResourceContext().reconcileManagedWorkflow();
         }
@@ -142,6 +143,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         Observation observation = observer.observe(cluster);
         Outcome outcome =
                 act(Planner.next(observation.state()), cluster, observation)
+                        .and(volumes)
                         .and(certificates)
                         .and(security.keepUsers(cluster, observation));
         List<MetaStoreBackup> backups = backupScheduler.of(cluster);
@@ -149,7 +151,12 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
             backupScheduler.keep(cluster, backups);
         }
         ClusterStatus status =
-                reporter.report(cluster, observation, outcome, BackupScheduler.newest(backups));
+                reporter.report(
+                        cluster,
+                        observation,
+                        outcome,
+                        BackupScheduler.newest(backups),
+                        security.separation(cluster));
         return answer(cluster, status).rescheduleAfter(pause(outcome));
     }
 

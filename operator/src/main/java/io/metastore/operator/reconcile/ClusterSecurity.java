@@ -6,15 +6,29 @@ import io.metastore.operator.member.MemberCallException;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 
-/** Keeps certificates, users and roles as specified. Returns failures, which are retried. */
+/**
+ * Keeps what protects the data as specified: certificates, users, roles and the owners of the
+ * volumes. Returns failures, which are retried.
+ */
 @ApplicationScoped
 public class ClusterSecurity {
     private final CertificateKeeper certificates;
     private final AccessKeeper access;
+    private final VolumeKeeper volumes;
 
-    ClusterSecurity(CertificateKeeper certificates, AccessKeeper access) {
+    ClusterSecurity(CertificateKeeper certificates, AccessKeeper access, VolumeKeeper volumes) {
         this.certificates = certificates;
         this.access = access;
+        this.volumes = volumes;
+    }
+
+    /** Also for a paused cluster, which can be deleted like any other. */
+    Optional<String> keepVolumes(MetaStoreCluster cluster) {
+        return attempt(() -> volumes.keep(cluster));
+    }
+
+    Optional<Separation> separation(MetaStoreCluster cluster) {
+        return certificates.separation(cluster);
     }
 
     /** Before the members are created, because they need their certificate to start. */
@@ -32,9 +46,10 @@ public class ClusterSecurity {
     }
 
     private static Optional<String> attempt(MetaStoreCluster cluster, Runnable work) {
-        if (cluster.getSpec().isPaused()) {
-            return Optional.empty();
-        }
+        return cluster.getSpec().isPaused() ? Optional.empty() : attempt(work);
+    }
+
+    private static Optional<String> attempt(Runnable work) {
         try {
             work.run();
             return Optional.empty();

@@ -2,6 +2,7 @@ package io.metastore.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.metastore.operator.manifest.OwnClients;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -41,8 +42,19 @@ final class Conditions {
                         outcome.isDegraded() ? outcome.text() : ""));
     }
 
+    Condition of(Separation separation) {
+        return condition(
+                OwnClients.CONDITION,
+                separation.status(),
+                separation.reason(),
+                separation.message());
+    }
+
     private Condition condition(String type, boolean holds, String reason, String message) {
-        String status = holds ? "True" : "False";
+        return condition(type, holds ? "True" : "False", reason, message);
+    }
+
+    private Condition condition(String type, String status, String reason, String message) {
         String since =
                 find(before, type)
                         .filter(condition -> status.equals(condition.getStatus()))

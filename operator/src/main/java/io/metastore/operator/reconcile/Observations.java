@@ -4,7 +4,6 @@ import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.metastore.operator.manifest.JoinLists;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberEntry;
@@ -14,7 +13,6 @@ import io.metastore.operator.plan.JoinList;
 import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.Planner;
 import io.metastore.operator.plan.Pod;
-import io.metastore.operator.plan.Restore;
 import io.metastore.operator.plan.Volume;
 import java.time.Instant;
 import java.util.Arrays;
@@ -77,14 +75,6 @@ final class Observations {
     private static boolean isReady(io.fabric8.kubernetes.api.model.Pod pod) {
         return pod.getStatus().getConditions().stream()
                 .anyMatch(c -> c.getType().equals("Ready") && c.getStatus().equals("True"));
-    }
-
-    static Restore restore(Job job) {
-        return switch (JobState.of(job)) {
-            case RUNNING -> Restore.Running;
-            case COMPLETE -> Restore.Done;
-            case FAILED -> Restore.Failed;
-        };
     }
 
     /**

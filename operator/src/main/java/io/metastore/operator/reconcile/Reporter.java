@@ -23,9 +23,11 @@ public class Reporter {
             MetaStoreCluster cluster,
             Observation observation,
             Outcome outcome,
-            Optional<LastBackup> lastBackup) {
+            Optional<LastBackup> lastBackup,
+            Optional<Separation> separation) {
         journal.record(cluster, outcome);
-        ClusterStatus status = statuses.status(cluster, observation, outcome, lastBackup);
+        ClusterStatus status =
+                statuses.status(cluster, observation, outcome, lastBackup, separation);
         gauges.show(cluster, status);
         return status;
     }

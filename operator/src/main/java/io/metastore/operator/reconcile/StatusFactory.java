@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the status of a cluster. */
@@ -29,7 +30,8 @@ public class StatusFactory {
             MetaStoreCluster cluster,
             Observation observation,
             Outcome outcome,
-            Optional<LastBackup> lastBackup) {
+            Optional<LastBackup> lastBackup,
+            Optional<Separation> separation) {
         @Nullable ClusterStatus before = cluster.getStatus();
         Long generation = cluster.getMetadata().getGeneration();
         Conditions conditions =
@@ -53,7 +55,10 @@ public class StatusFactory {
                 outcome.text(),
                 lastBackup.orElse(null),
                 members.isEmpty() && before != null ? silent(before) : members,
-                conditions.of(outcome, observation.entries().isPresent()));
+                Stream.concat(
+                                conditions.of(outcome, observation.entries().isPresent()).stream(),
+                                separation.map(conditions::of).stream())
+                        .toList());
     }
 
     /** Without a quorum, the status keeps the last known members. */

@@ -3,9 +3,16 @@ package io.metastore.operator.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.operator.member.ClusterTls;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.junit.jupiter.api.Test;
 
 final class AuthorityTest {
@@ -37,11 +44,57 @@ final class AuthorityTest {
     void certificates_are_replaced_before_they_expire_and_with_their_authority() {
         Issued issued = authority.issue("alice", List.of());
 
-        assertThat(authority.isOutdated(issued)).isFalse();
-        assertThat(after(Duration.ofDays(59)).isOutdated(issued)).isFalse();
-        assertThat(after(Duration.ofDays(61)).isOutdated(issued)).isTrue();
-        assertThat(Authority.create("demo CA", NOW).isOutdated(issued)).isTrue();
-        assertThat(authority.isOutdated(new Issued("", ""))).isTrue();
+        assertThat(authority.isOutdated(issued, List.of())).isFalse();
+        assertThat(after(Duration.ofDays(59)).isOutdated(issued, List.of())).isFalse();
+        assertThat(after(Duration.ofDays(61)).isOutdated(issued, List.of())).isTrue();
+        assertThat(Authority.create("demo CA", NOW).isOutdated(issued, List.of())).isTrue();
+        assertThat(authority.isOutdated(new Issued("", ""), List.of())).isTrue();
+    }
+
+    @Test
+    void certificates_are_replaced_if_they_lack_a_host_or_the_key_identifier() throws Exception {
+        Issued member = authority.issue("demo", List.of("a"));
+
+        assertThat(authority.isOutdated(member, List.of("a"))).isFalse();
+        assertThat(authority.isOutdated(member, List.of("a", "b"))).isTrue();
+        assertThat(authority.isOutdated(BareCertificates.of(member, authority.own()), List.of()))
+                .isTrue();
+    }
+
+    @Test
+    void certificates_name_the_key_of_their_authority() throws Exception {
+        var own = new JcaX509CertificateHolder(authority.own().parse());
+        var user = new JcaX509CertificateHolder(authority.issue("alice", List.of()).parse());
+
+        assertThat(
+                        AuthorityKeyIdentifier.fromExtensions(user.getExtensions())
+                                .getKeyIdentifierOctets())
+                .isEqualTo(
+                        SubjectKeyIdentifier.fromExtensions(own.getExtensions())
+                                .getKeyIdentifier());
+        assertThat(authority.withKeyIdentifier()).isEmpty();
+    }
+
+    @Test
+    void certificates_with_and_without_key_identifiers_trust_each_other() throws Exception {
+        Issued bare = BareCertificates.authority("demo CA", NOW);
+        Authority before = new Authority(bare, NOW);
+        Authority amended = before.withKeyIdentifier().orElseThrow();
+
+        verify(BareCertificates.of(before.issue("alice", List.of()), bare), amended.own());
+        verify(amended.issue("alice", List.of()), bare);
+        assertThat(amended.own().parse().getNotAfter()).isEqualTo(bare.parse().getNotAfter());
+        assertThat(amended.own().parse().getBasicConstraints()).isNotNegative();
+    }
+
+    private static void verify(Issued client, Issued authority) throws Exception {
+        KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+        trusted.load(null, null);
+        trusted.setCertificateEntry("authority", authority.parse());
+        var factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(trusted);
+        ((X509TrustManager) factory.getTrustManagers()[0])
+                .checkClientTrusted(new X509Certificate[] {client.parse()}, "EC");
     }
 
     private Authority after(Duration time) {

@@ -1,7 +1,9 @@
 package io.metastore.operator.kube;
 
 import static io.metastore.operator.kube.KubeLab.NAMESPACE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -9,9 +11,15 @@ import io.metastore.operator.api.BackupPhase;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MemberStatus;
 import io.metastore.operator.api.MetaStoreBackup;
+import io.metastore.operator.certificate.Authority;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.security.cert.Certificate;
+import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -129,6 +137,19 @@ final class OperatorIT {
                         "poddisruptionbudget.policy/demo",
                         "networkpolicy.networking.k8s.io/demo",
                         "servicemonitor.monitoring.coreos.com/demo");
+        assertThat(httpStatus("demo-client.default")).contains("404");
+        assertThat(httpStatus("other.example.com")).contains("421");
+    }
+
+    /** Java's HTTP clients do not let their caller choose the host in a request. */
+    private static String httpStatus(String host) throws IOException {
+        URI member = URI.create("http://" + lab.addressOf("demo-0"));
+        try (var socket = new Socket(member.getHost(), member.getPort())) {
+            String request = "GET /kv/a HTTP/1.1\r\nHost: %s:2379\r\n\r\n".formatted(host);
+            socket.getOutputStream().write(request.getBytes(UTF_8));
+            return new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))
+                    .readLine();
+        }
     }
 
     @Test
@@ -489,20 +510,80 @@ final class OperatorIT {
 
     @Test
     @Order(17)
-    void certificates_are_requested_from_cert_manager() throws Exception {
+    void certificates_are_requested_from_cert_manager_and_open_only_their_cluster()
+            throws Exception {
         lab.create(
                 """
                 apiVersion: metastore.io/v1alpha1
                 kind: MetaStoreCluster
                 metadata: {name: company, namespace: default}
-                spec: {replicas: 1, tls: {issuer: {name: vault, kind: ClusterIssuer}}}
+                spec:
+                  replicas: 1
+                  storage: {whenDeleted: Delete}
+                  tls: {issuer: {name: vault, kind: ClusterIssuer}}
+                  auth: {users: [{name: shop}]}
                 """);
-
-        lab.await("a request for root", () -> !certificate("company.root").contains("NotFound"));
+        lab.await("a request for a user", () -> !certificate("company.shop").contains("NotFound"));
         assertThat(certificate("company-tls"))
                 .contains("secretName: company-tls", "name: vault", "kind: ClusterIssuer")
                 .contains("- '*.company-peers.default.svc'", "- server auth");
+
+        var company = new SecureCluster(lab, "company");
+        Authority issuer = Authority.create("Company CA", Clock.systemUTC());
+        company.issueAsRequested("-tls", issuer);
+        company.issueAsRequested(".root", issuer);
+        company.issue(".neighbour", issuer, "root", List.of("user.other-client.default.svc"));
+        lab.await("one member", () -> lab.isSettled("company", 1));
+        Kv.put(company.channel(0, "root"), KEY, VALUE);
+        assertThatThrownBy(() -> Kv.put(company.channel(0, "neighbour"), KEY, VALUE))
+                .hasMessageContaining("UNAVAILABLE");
+
+        lab.patch("company", "{\"auth\":{\"users\":[]}}");
+        lab.await(
+                "no request for the user", () -> certificate("company.shop").contains("NotFound"));
+    }
+
+    @Test
+    @Order(18)
+    void volumes_that_go_with_their_cluster_survive_its_stateful_set() throws Exception {
+        String volume = volumeOfCompany();
+        assertThat(volume).endsWith("MetaStoreCluster");
+
+        lab.kubectl("delete", "statefulset", "company", "--cascade=foreground", "--wait=true");
+        assertThat(volumeOfCompany()).isEqualTo(volume);
+
         lab.kubectl("delete", "msc", "company", "--wait=false");
+        lab.await("no volume", () -> !lab.claims().contains("data-company-0"));
+    }
+
+    /** Its UID, the time of its deletion if there is one, and its owners. */
+    private static String volumeOfCompany() throws Exception {
+        return lab.kubectl(
+                        "get",
+                        "pvc",
+                        "data-company-0",
+                        "-o=jsonpath={.metadata.uid} {.metadata.deletionTimestamp}"
+                                + " {.metadata.ownerReferences[*].kind}")
+                .strip();
+    }
+
+    @Test
+    @Order(19)
+    void a_restore_whose_pod_is_rejected_says_why() throws Exception {
+        lab.create(
+                """
+                apiVersion: metastore.io/v1alpha1
+                kind: MetaStoreCluster
+                metadata: {name: stuck, namespace: default}
+                spec: {restore: {claimName: backups, file: a.db}, pod: {serviceAccountName: nobody}}
+                """);
+
+        lab.await(
+                "the reason",
+                () ->
+                        String.valueOf(lab.cluster("stuck").getStatus())
+                                .contains("serviceaccount \"nobody\" not found"));
+        lab.kubectl("delete", "msc", "stuck", "--wait=false");
     }
 
     private static String certificate(String name) {
@@ -514,7 +595,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(18)
+    @Order(20)
     void an_operator_for_one_namespace_begins_a_cluster_of_three_with_a_backup() throws Exception {
         second.kill();
         lab.applyOverlay("one-namespace");
@@ -530,7 +611,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(19)
+    @Order(21)
     void a_cluster_begins_with_a_backup_in_s3() throws Exception {
         lab.create(
                 """
@@ -546,7 +627,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(20)
+    @Order(22)
     void the_operator_was_refused_nothing_and_may_nothing_that_it_does_not_do() throws Exception {
         assertThat(lab.rights().refused()).isEmpty();
         assertThat(lab.rights().unused(lab.admin()))

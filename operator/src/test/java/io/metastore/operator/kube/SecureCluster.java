@@ -20,6 +20,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -113,6 +114,31 @@ final class SecureCluster {
                             return secret;
                         });
         return old.parse();
+    }
+
+    /** Does what cert-manager does for the request of the secret with this suffix. */
+    void issueAsRequested(String suffix, Authority issuer) {
+        var request =
+                lab.admin()
+                        .resources(io.metastore.operator.manifest.Certificate.class)
+                        .inNamespace(KubeLab.NAMESPACE)
+                        .withName(name + suffix)
+                        .get()
+                        .getSpec();
+        issue(suffix, issuer, request.commonName(), request.dnsNames());
+    }
+
+    void issue(String suffix, Authority issuer, String commonName, List<String> hosts) {
+        Issued issued = issuer.issue(commonName, hosts);
+        lab.admin()
+                .resource(
+                        TlsSecrets.of(
+                                lab.cluster(name),
+                                name + suffix,
+                                issuer.own().certificate(),
+                                issued.certificate(),
+                                issued.key()))
+                .create();
     }
 
     private Issued issued(String suffix) {

@@ -2,10 +2,14 @@ package io.metastore.operator.manifest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.PodAffinityTerm;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.metastore.operator.api.Issuer;
 import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.PodOverrides;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -163,6 +167,99 @@ final class ManifestTest {
         assertThat(MemberPods.templateId(cluster(SMALL), new Images("x", "y")))
                 .as("another image")
                 .isNotEqualTo(before);
+    }
+
+    private static final String PLACED =
+            """
+            metadata: {name: placed, namespace: team, uid: u}
+            spec:
+              restore: {claimName: backups, file: monday.db}
+              pod:
+                labels: {team: storage, apart: 'yes'}
+                annotations: {sidecar: 'no'}
+                nodeSelector: {disk: ssd}
+                securityContext: {runAsNonRoot: true}
+                javaOptions: -Xms2g -Dhttps.proxyHost=proxy -Dnote="a -Xb" -XX:+AlwaysPreTouch
+                env: [{name: TZ, value: UTC}, {name: AWS_ACCESS_KEY_ID, value: other}]
+                affinity:
+                  nodeAffinity:
+                    requiredDuringSchedulingIgnoredDuringExecution:
+                      nodeSelectorTerms: [{matchExpressions: [{key: fast, operator: Exists}]}]
+                  podAffinity:
+                    requiredDuringSchedulingIgnoredDuringExecution:
+                      - {topologyKey: zone, labelSelector: {matchLabels: {app: shop}}}
+                      - topologyKey: region
+                        labelSelector: {matchLabels: {app.kubernetes.io/component: member}}
+                  podAntiAffinity:
+                    requiredDuringSchedulingIgnoredDuringExecution:
+                      - {topologyKey: host, labelSelector: {matchLabels: {apart: 'yes'}}}
+            """;
+
+    @Test
+    void a_restore_runs_where_and_as_whom_the_first_member_will() {
+        MetaStoreCluster cluster = cluster(PLACED);
+        PodOverrides wanted = cluster.getSpec().pod();
+
+        PodTemplateSpec pod = Restores.job(cluster, IMAGES).getSpec().getTemplate();
+
+        assertThat(pod.getSpec().getSecurityContext()).isEqualTo(wanted.securityContext());
+        assertThat(pod.getSpec().getNodeSelector()).isEqualTo(wanted.nodeSelector());
+        assertThat(pod.getMetadata().getLabels()).containsAllEntriesOf(wanted.labels());
+        assertThat(pod.getMetadata().getAnnotations()).isEqualTo(wanted.annotations());
+        assertThat(variables(pod)).contains("TZ=UTC", "_JAVA_OPTIONS=" + wanted.javaOptions());
+        Affinity affinity = pod.getSpec().getAffinity();
+        assertThat(affinity.getNodeAffinity()).isEqualTo(wanted.affinity().getNodeAffinity());
+        assertThat(affinity.getPodAntiAffinity()).isEqualTo(wanted.affinity().getPodAntiAffinity());
+        assertThat(affinity.getPodAffinity().getRequiredDuringSchedulingIgnoredDuringExecution())
+                .as("there is no member yet to be near to")
+                .extracting(PodAffinityTerm::getTopologyKey)
+                .containsExactly("zone");
+    }
+
+    @Test
+    void a_backup_runs_like_a_member_but_beside_them_and_in_its_own_memory() {
+        MetaStoreCluster cluster = cluster(PLACED);
+        PodOverrides wanted = cluster.getSpec().pod();
+        MetaStoreBackup backup = backup("s3: {bucket: backups, credentialsSecret: s3}");
+
+        PodTemplateSpec pod = Backups.job(backup, cluster, IMAGES).getSpec().getTemplate();
+
+        assertThat(pod.getSpec().getSecurityContext()).isEqualTo(wanted.securityContext());
+        assertThat(pod.getSpec().getAffinity())
+                .isEqualTo(new Affinity(wanted.affinity().getNodeAffinity(), null, null));
+        assertThat(pod.getMetadata().getLabels()).containsKey("team").doesNotContainKey("apart");
+        assertThat(variables(pod))
+                .contains("TZ=UTC", "_JAVA_OPTIONS=-Dhttps.proxyHost=proxy -Dnote=\"a -Xb\"")
+                .doesNotContain("AWS_ACCESS_KEY_ID=other");
+    }
+
+    private static List<String> variables(PodTemplateSpec pod) {
+        return pod.getSpec().getContainers().get(0).getEnv().stream()
+                .map(variable -> variable.getName() + "=" + variable.getValue())
+                .toList();
+    }
+
+    @Test
+    void members_without_tls_know_the_names_of_their_services_besides_those_of_the_user() {
+        String spec = SMALL.replace("3}", "3, options: {host-whitelist: store.example.com}}");
+
+        assertThat(MemberContainer.of(cluster(spec), IMAGES).getArgs())
+                .filteredOn(flag -> flag.startsWith("--host-whitelist="))
+                .singleElement()
+                .satisfies(
+                        flag ->
+                                assertThat(flag.split("[=,]", -1))
+                                        .contains(
+                                                "store.example.com",
+                                                "small-client.team",
+                                                "$(POD_NAME).small-peers.team.svc.cluster.local")
+                                        .doesNotContain("*"));
+    }
+
+    @Test
+    void the_certificate_of_the_members_has_their_full_names() {
+        assertThat(CertificateProfile.of(cluster(SECURE)).get(0).hosts())
+                .contains("*.secure-peers.team.svc.cluster.local");
     }
 
     private static final String TO_S3 = "s3: {bucket: backups, region: eu-central-1}";

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 final class Scene {
     private static final long INDEX = 50_000;
 
-    private Restore restore = Restore.NotWanted;
+    private Restore restore = new Restore(Restore.Stage.NotWanted);
     private DesiredState desired;
     private Optional<Fleet> fleet;
     private Optional<JoinList> joinList;

@@ -145,7 +145,7 @@ final class SimulatedCluster {
         elect();
         return new ObservedState(
                 desired,
-                Restore.NotWanted,
+                new Restore(Restore.Stage.NotWanted),
                 fleet,
                 joinList,
                 pods.values().stream().map(this::seen).toList(),

@@ -12,7 +12,6 @@ import io.metastore.operator.manifest.JoinLists;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberEntry;
 import io.metastore.operator.plan.Member;
-import io.metastore.operator.plan.Restore;
 import io.metastore.operator.plan.Volume;
 import java.util.List;
 import java.util.Map;
@@ -95,16 +94,16 @@ final class ObservationsTest {
 
     @Test
     void a_restore_has_ended_when_its_job_says_so() {
-        assertThat(restore("{}")).isEqualTo(Restore.Running);
+        assertThat(restore("{}")).isEqualTo(JobState.RUNNING);
         assertThat(restore("{conditions: [{type: Complete, status: 'True'}]}"))
-                .isEqualTo(Restore.Done);
+                .isEqualTo(JobState.COMPLETE);
         assertThat(restore("{conditions: [{type: Failed, status: 'True'}]}"))
-                .isEqualTo(Restore.Failed);
+                .isEqualTo(JobState.FAILED);
         assertThat(restore("{conditions: [{type: Suspended, status: 'True'}]}"))
-                .isEqualTo(Restore.Running);
+                .isEqualTo(JobState.RUNNING);
     }
 
-    private static Restore restore(String status) {
-        return Observations.restore(Serialization.unmarshal("status: " + status, Job.class));
+    private static JobState restore(String status) {
+        return JobState.of(Serialization.unmarshal("status: " + status, Job.class));
     }
 }

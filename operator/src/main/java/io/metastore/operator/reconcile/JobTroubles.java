@@ -1,0 +1,134 @@
+package io.metastore.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.ContainerState;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
+import io.fabric8.kubernetes.api.model.Event;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds out why a job does not start, or why it has failed. Any thread. */
+final class JobTroubles {
+    private static final String JOB_LABEL = "batch.kubernetes.io/job-name";
+    private static final int MESSAGE_LENGTH_MAX = 500;
+
+    private final KubernetesClient client;
+
+    JobTroubles(KubernetesClient client) {
+        this.client = client;
+    }
+
+    /** What keeps an unfinished job from running; empty if nothing is known to. */
+    Optional<String> obstacle(Job job) {
+        List<Pod> pods = pods(job);
+        if (pods.isEmpty()) {
+            // Only an event tells that the API server has rejected the pod.
+            return warning(job).map(JobTroubles::start);
+        }
+        return pods.stream()
+                .filter(pod -> "Pending".equals(pod.getStatus().getPhase()))
+                .flatMap(pod -> obstacle(pod).stream())
+                .findFirst()
+                .map(JobTroubles::start);
+    }
+
+    private Optional<String> obstacle(Pod pod) {
+        Stream<String> unscheduled =
+                pod.getStatus().getConditions().stream()
+                        .filter(c -> c.getType().equals("PodScheduled"))
+                        .filter(c -> c.getStatus().equals("False"))
+                        .map(PodCondition::getMessage);
+        Stream<String> waiting =
+                states(pod)
+                        .map(ContainerState::getWaiting)
+                        .filter(Objects::nonNull)
+                        .map(ContainerStateWaiting::getMessage);
+        return firstText(Stream.concat(unscheduled, waiting)).or(() -> warning(pod));
+    }
+
+    /** The last lines that a pod of a failed job has printed, or else what Kubernetes says. */
+    String lastWords(Job job) {
+        Stream<String> printed =
+                pods(job).stream()
+                        .flatMap(JobTroubles::states)
+                        .map(ContainerState::getTerminated)
+                        .filter(Objects::nonNull)
+                        .map(ContainerStateTerminated::getMessage)
+                        .filter(Objects::nonNull)
+                        .map(JobTroubles::withoutJavaOptions);
+        Stream<String> said =
+                job.getStatus().getConditions().stream().map(JobCondition::getMessage);
+        return firstText(printed)
+                .map(m -> m.substring(Math.max(0, m.length() - MESSAGE_LENGTH_MAX)))
+                .orElseGet(
+                        () ->
+                                firstText(said).map(text -> text + "; ").orElse("")
+                                        + "see job "
+                                        + job.getMetadata().getName());
+    }
+
+    /** Java prints the options from its variables, which can contain passwords. */
+    private static String withoutJavaOptions(String output) {
+        return output.lines()
+                .filter(line -> !line.contains("Picked up "))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private Optional<String> warning(HasMetadata about) {
+        return firstText(
+                client
+                        .v1()
+                        .events()
+                        .inNamespace(about.getMetadata().getNamespace())
+                        .withField("involvedObject.uid", about.getMetadata().getUid())
+                        .withField("type", "Warning")
+                        .list()
+                        .getItems()
+                        .stream()
+                        .filter(
+                                event ->
+                                        about.getMetadata()
+                                                .getUid()
+                                                .equals(event.getInvolvedObject().getUid()))
+                        // The pod has a node by now, or its condition would have said so.
+                        .filter(event -> !"FailedScheduling".equals(event.getReason()))
+                        .sorted(
+                                Comparator.comparing(
+                                        Event::getLastTimestamp,
+                                        Comparator.nullsLast(Comparator.reverseOrder())))
+                        .map(Event::getMessage));
+    }
+
+    private List<Pod> pods(Job job) {
+        return client.pods()
+                .inNamespace(job.getMetadata().getNamespace())
+                .withLabel(JOB_LABEL, job.getMetadata().getName())
+                .list()
+                .getItems();
+    }
+
+    private static Stream<ContainerState> states(Pod pod) {
+        return pod.getStatus().getContainerStatuses().stream()
+                .map(ContainerStatus::getState)
+                .filter(Objects::nonNull);
+    }
+
+    private static Optional<String> firstText(Stream<String> texts) {
+        return texts.filter(text -> text != null && !text.isBlank()).map(String::strip).findFirst();
+    }
+
+    private static String start(String text) {
+        return text.substring(0, Math.min(text.length(), MESSAGE_LENGTH_MAX));
+    }
+}

@@ -1,0 +1,83 @@
+package io.metastore.operator.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobStatus;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the status says about a restore that does not succeed. */
+final class JobTroublesTest extends ReconcilerFixture {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {conditions: [{type: PodScheduled, status: 'False', message: no node fits}]} | no node fits
+                    {containerStatuses: [{state: {waiting: {reason: ErrImagePull, message: no such tag}}}]} | no such tag
+                    {containerStatuses: [{state: {waiting: {reason: ContainerCreating}}}]} | claim not found
+                    """)
+    void a_restore_whose_pod_cannot_start_says_why(String status, String cause) {
+        beginRestore();
+        warn(createPodOfRestore("{phase: Pending, " + status.substring(1)), "claim not found");
+
+        reconcile();
+
+        assertThat(cluster.getStatus().step()).contains("cannot start", cause);
+    }
+
+    @Test
+    void a_restore_whose_pod_is_rejected_says_why_until_it_runs() {
+        warn(beginRestore(), "runAsUser: must be in the ranges");
+
+        reconcile();
+        assertThat(cluster.getStatus().step()).contains("runAsUser: must be in the ranges");
+
+        createPodOfRestore("{phase: Running}");
+        reconcile();
+        assertThat(cluster.getStatus().step()).isEqualTo("the backup is being restored");
+    }
+
+    @Test
+    void a_failed_restore_shows_the_error_of_the_tool_but_not_its_java_options() {
+        Job job = beginRestore();
+        job.setStatus(
+                Serialization.unmarshal(
+                        "conditions: [{type: Failed, status: 'True'}]", JobStatus.class));
+        client.resource(job).serverSideApply();
+        createPodOfRestore(
+                """
+                {phase: Failed, containerStatuses: [{state: {terminated:
+                  {message: "Picked up _JAVA_OPTIONS: -Dpassword=hush\\nno such object"}}}]}
+                """);
+
+        reconcile();
+
+        assertThat(cluster.getStatus().step()).contains("no such object").doesNotContain("hush");
+    }
+
+    private Job beginRestore() {
+        specify("{replicas: 1, restore: {claimName: backups, file: monday.db}}");
+        reconcile();
+        return client.batch().v1().jobs().inNamespace("team").withName("demo-restore").get();
+    }
+
+    private HasMetadata createPodOfRestore(String status) {
+        return create(
+                "{apiVersion: v1, kind: Pod, metadata: {name: demo-restore-x}, status: %s}"
+                        .formatted(status));
+    }
+
+    private void warn(HasMetadata about, String message) {
+        create(
+                """
+                {apiVersion: v1, kind: Event, metadata: {name: warning}, type: Warning,
+                 involvedObject: {uid: %s}, message: '%s'}
+                """
+                        .formatted(about.getMetadata().getUid(), message));
+    }
+}

@@ -1,0 +1,197 @@
+package io.metastore.operator.reconcile;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.metastore.operator.api.ClusterSpec;
+import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.manifest.Images;
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.Ports;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+/** Runs the whole loop against an API server and members that are simulated in this process. */
+abstract class ReconcilerFixture {
+    private static final int ROUNDS_MAX = 100;
+
+    /** Each reconciliation takes a second. */
+    static final class SecondsClock extends Clock {
+        Instant now = Instant.parse("2026-01-01T00:00:00Z");
+
+        @Override
+        public Instant instant() {
+            return now;
+        }
+
+        @Override
+        public ZoneId getZone() {
+            return ZoneOffset.UTC;
+        }
+
+        @Override
+        public Clock withZone(ZoneId zone) {
+            return this;
+        }
+    }
+
+    final SecondsClock clock = new SecondsClock();
+    final MetaStoreCluster cluster =
+            Serialization.unmarshal(
+                    """
+                    metadata: {name: demo, namespace: team, uid: u, generation: 1}
+                    spec: {replicas: 3}
+                    """,
+                    MetaStoreCluster.class);
+    private final Names names = Names.of(cluster);
+    final FakeMembers members = new FakeMembers(names);
+    private FakeApiServer server;
+    KubernetesClient client;
+    private PodReports reports;
+    private ClusterReconciler reconciler;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = new FakeApiServer(clock);
+        client = new KubernetesClientBuilder().withConfig(server.config()).build();
+        reports = new PodReports(members);
+        var images = new Images("metastore", "1");
+        var metrics = new SimpleMeterRegistry();
+        reconciler =
+                new ClusterReconciler(
+                        new ClusterSecurity(
+                                new CertificateKeeper(client, clock),
+                                new AccessKeeper(members, clock),
+                                new VolumeKeeper(client)),
+                        new ClusterObserver(client, new MemberConnections(client), reports, images),
+                        new StepTaker(new KubernetesSteps(client, images, clock), members),
+                        new BackupScheduler(client, clock),
+                        new Reporter(
+                                new Journal(new Events(client, metrics, clock), metrics),
+                                new StatusFactory(clock),
+                                new ClusterGauges(metrics, clock)));
+    }
+
+    @AfterEach
+    void stop() {
+        reports.stop();
+        client.close();
+        server.close();
+    }
+
+    HasMetadata create(String yaml) {
+        HasMetadata object = Serialization.unmarshal("---\n" + yaml);
+        object.getMetadata().setNamespace("team");
+        return client.resource(object).create();
+    }
+
+    void specify(String spec) {
+        cluster.setSpec(Serialization.unmarshal("---\n" + spec, ClusterSpec.class));
+        cluster.getMetadata().setGeneration(cluster.getMetadata().getGeneration() + 1);
+        members.names = Names.of(cluster);
+    }
+
+    void settle() {
+        for (int round = 0; round < ROUNDS_MAX; round++) {
+            reconcile();
+            runPods();
+            if (cluster.getStatus().step().endsWith("members are healthy")) {
+                return;
+            }
+        }
+        throw new AssertionError("not settled: " + cluster.getStatus());
+    }
+
+    void reconcile() {
+        clock.now = clock.now.plusSeconds(1);
+        reconciler
+                .reconcile(cluster, context())
+                .getResource()
+                .map(MetaStoreCluster::getStatus)
+                .ifPresent((ClusterStatus status) -> cluster.setStatus(status));
+    }
+
+    /** What the controller of stateful sets and the kubelet do. */
+    private void runPods() {
+        StatefulSet set = statefulSet();
+        int replicas = set == null ? 0 : set.getSpec().getReplicas();
+        for (int ordinal : pods()) {
+            if (ordinal >= replicas) {
+                client.pods().inNamespace("team").withName(names.pod(ordinal)).delete();
+                members.stop(ip(ordinal) + ":" + Ports.CLIENT);
+            }
+        }
+        for (int ordinal = 0; ordinal < replicas; ordinal++) {
+            if (!pods().contains(ordinal)) {
+                client.resource(pod(ordinal, set)).create();
+                members.start(ordinal, ip(ordinal) + ":" + Ports.CLIENT);
+            }
+        }
+    }
+
+    StatefulSet statefulSet() {
+        return client.apps().statefulSets().inNamespace("team").withName("demo").get();
+    }
+
+    TreeSet<Integer> pods() {
+        var ordinals = new TreeSet<Integer>();
+        for (Pod pod : client.pods().inNamespace("team").list().getItems()) {
+            Observations.ordinal(pod.getMetadata().getName(), "demo").ifPresent(ordinals::add);
+        }
+        return ordinals;
+    }
+
+    private static String ip(int ordinal) {
+        return "10.0.0." + ordinal;
+    }
+
+    private Pod pod(int ordinal, StatefulSet set) {
+        return new PodBuilder()
+                .withNewMetadata()
+                .withName(names.pod(ordinal))
+                .withNamespace("team")
+                .withAnnotations(set.getSpec().getTemplate().getMetadata().getAnnotations())
+                .endMetadata()
+                .withNewStatus()
+                .withPodIP(ip(ordinal))
+                .addNewCondition()
+                .withType("Ready")
+                .withStatus("True")
+                .endCondition()
+                .endStatus()
+                .build();
+    }
+
+    /** The SDK keeps the objects that do not depend on the state; here it has nothing to do. */
+    @SuppressWarnings("unchecked")
+    private static Context<MetaStoreCluster> context() {
+        return (Context<MetaStoreCluster>) idle(Context.class);
+    }
+
+    private static Object idle(Class<?> type) {
+        return Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) ->
+                        method.getReturnType() == Optional.class
+                                ? Optional.empty()
+                                : method.getReturnType().isInterface()
+                                        ? idle(method.getReturnType())
+                                        : null);
+    }
+}
