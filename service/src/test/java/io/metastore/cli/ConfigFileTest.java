@@ -183,6 +183,14 @@ class ConfigFileTest {
                 .hasMessageNotContaining("hunter2");
     }
 
+    @Test
+    void a_no_break_space_is_named() throws IOException {
+        Files.writeString(file, "name:\u00A0x\ncors: y\n");
+
+        assertThatThrownBy(() -> ConfigFile.read(file))
+                .hasMessageEndingWith("line 1 has a no-break space");
+    }
+
     /** All kinds of content that etcd's own sample has. */
     @Test
     void a_file_made_from_the_sample_of_etcd_is_read() throws IOException {

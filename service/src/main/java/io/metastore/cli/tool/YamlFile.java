@@ -62,12 +62,11 @@ public final class YamlFile {
                 return document(text.toString());
             } catch (MarkedYAMLException e) {
                 if (!repaired(text, e)) {
-                    throw malformed(e.getProblemMark().getLine() + 1, reason(e));
+                    throw malformed(e.getProblemMark().getLine() + 1, reason(e) + hint(text));
                 }
             } catch (ReaderException e) {
-                int place = text.indexOf(Character.toString(e.getCodePoint()));
                 throw malformed(
-                        text.substring(0, place + 1).lines().count(),
+                        lineOf(text, text.indexOf(Character.toString(e.getCodePoint()))),
                         "it contains the character U+%04X".formatted(e.getCodePoint()));
             } catch (YAMLException | ClassCastException e) {
                 throw new IOException("it is not valid YAML: " + e.getMessage(), e);
@@ -146,6 +145,16 @@ public final class YamlFile {
                                 failure.getProblem(),
                                 failure.getContext(),
                                 failure.getContextMark().getLine() + 1);
+    }
+
+    /** Text that was copied from a web page looks right. */
+    private static String hint(StringBuilder text) {
+        int place = text.indexOf(":\u00A0");
+        return place < 0 ? "" : "; line %d has a no-break space".formatted(lineOf(text, place));
+    }
+
+    private static long lineOf(StringBuilder text, int place) {
+        return text.substring(0, place + 1).lines().count();
     }
 
     private static IOException malformed(long line, String reason) {

@@ -82,7 +82,7 @@ final class ImportTest {
                 "{'key':'a','value':'1'} {'key':'b/','value':''}\n",
                 "{'key':'a','value':'1'}\n{'key':'a','value':'1'}\n{'key':'b/',\n'value64':''}\n",
                 "{'key':'a','value':'1','version':1}\n{'key':'b/','value':''}\n{'end':true}\n",
-                "[\n\t{'key':'a','flags':0,'value':'MQ=='},\n\t{'key':'b/','flags':0,'value':''}\n]"
+                "[\n\t{'key':'a','flags':0,'value':'MQ=='},\n\t{'key':'b/','flags':0.0,'value':''}\n]"
             })
     void other_exports_have_the_same_keys(String json) {
         assertThat(script.run(json.replace('\'', '"'), IMPORT)).isZero();

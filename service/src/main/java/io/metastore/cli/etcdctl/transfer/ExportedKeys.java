@@ -109,11 +109,11 @@ final class ExportedKeys {
         }
         if (!inArray || !fields.has(FLAGS)) {
             throw invalid(
-                    "it is unclear whether the value is text or base64: Consul's export is an array"
-                            + " of objects with \"flags\", other exports have neither. Rename"
-                            + " \"value\" to \"value64\" if it is base64");
+                    "it is unclear whether the value is text or base64. Give Consul's export"
+                            + " unchanged, or else one object in each line, without \"flags\", with"
+                            + " text in \"value\" or base64 in \"value64\"");
         }
-        if (!ignoresFlags && !object.get(FLAGS).asText().equals("0")) {
+        if (!ignoresFlags && object.get(FLAGS).asDouble(1) != 0) {
             throw invalid(
                     "this key has flags, which cannot be stored; --ignore-flags imports the keys"
                             + " without them");
@@ -128,7 +128,9 @@ final class ExportedKeys {
     /** Without the parser's words about itself. */
     private static String reason(JsonProcessingException failure) {
         return failure.getOriginalMessage()
-                .replaceAll(" \\((start marker at|for \\w+ starting at|not recognized as) .*", "");
+                .replaceAll(
+                        "( \\((start marker at|for \\w+ starting at|not recognized as)|: enable) .*",
+                        "");
     }
 
     private CommandFailure invalid(String reason) {
