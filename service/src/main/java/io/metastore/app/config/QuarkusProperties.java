@@ -19,6 +19,9 @@ public final class QuarkusProperties {
                 "quarkus.http.limits.max-concurrent-streams",
                 Long.toString(node.limits().concurrentStreamsMax()));
         properties.put("quarkus.log.level", level(node.logging().level()));
+        // A member has one certificate, whatever name a client asks for. Java would reject a name
+        // with an underscore.
+        properties.put("jdk.tls.server.disableExtensions", "server_name");
         return properties;
     }
 
