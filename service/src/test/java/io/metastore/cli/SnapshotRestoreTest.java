@@ -65,6 +65,17 @@ class SnapshotRestoreTest {
     }
 
     @Test
+    void the_printed_command_accepts_a_host_name() {
+        Path snapshot = ToolRun.etcdSnapshot("3.7", directory);
+        assertThat(restore(snapshot, "--name=a", "--initial-cluster=a=http://etcd_a:2380"))
+                .isZero();
+
+        String flags = tool.out().substring(tool.out().indexOf("--name a")).replace("\\", "");
+        assertThat(Resolving.flags(flags.trim().split("\\s+")).urls().listenPeer())
+                .hasToString("[http://0.0.0.0:2380]");
+    }
+
+    @Test
     void a_bumped_revision_is_compacted_and_sound() {
         Path snapshot = ToolRun.etcdSnapshot("3.7", directory);
         int code =

@@ -99,7 +99,9 @@ final class RestoredMemberOptions {
                                 log,
                                 storage)
                 + NEXT_LINE
-                + "--listen-peer-urls %s --initial-advertise-peer-urls %s".formatted(urls, urls)
+                // The member derives where it listens; listen-peer-urls takes no host names.
+                + "--initial-advertise-peer-urls "
+                + urls
                 + cluster
                 + other;
     }
