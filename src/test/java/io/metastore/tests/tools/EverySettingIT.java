@@ -31,7 +31,8 @@ final class EverySettingIT {
         settings = new TreeMap<>(DocumentedSettings.all());
         assertThat(settings).hasSizeGreaterThan(70);
         // These settings replace or hide others that are also given.
-        List.of("id", "cluster", "port", "grpc-addr", "config-file").forEach(settings::remove);
+        List.of("id", "cluster", "port", "grpc-addr", "config-file", "discovery-srv")
+                .forEach(settings::remove);
         List<String> urls = urls(4);
         settings.put("name", "every");
         settings.put("data-dir", directory.resolve("data").toString());
