@@ -54,6 +54,8 @@ final class ArchitectureTest {
                     .definedBy("io.metastore.member..")
                     .layer("alarm")
                     .definedBy("io.metastore.alarm..")
+                    .layer("level")
+                    .definedBy("io.metastore.level..")
                     .layer("auth")
                     .definedBy("io.metastore.auth..")
                     .layer("verification")
@@ -120,6 +122,8 @@ final class ArchitectureTest {
                             "app", "node", "apply", "backup", "datadir", "migration")
                     .whereLayer("alarm")
                     .mayOnlyBeAccessedByLayers("node", "apply", "backup", "migration")
+                    .whereLayer("level")
+                    .mayOnlyBeAccessedByLayers("cli", "app", "node", "apply", "member", "datadir")
                     .whereLayer("auth")
                     .mayOnlyBeAccessedByLayers("node", "apply", "cli")
                     .whereLayer("engine")
@@ -131,6 +135,7 @@ final class ArchitectureTest {
                             "lease",
                             "member",
                             "alarm",
+                            "level",
                             "auth",
                             "backup",
                             "datadir",
@@ -165,6 +170,7 @@ final class ArchitectureTest {
                             "io.metastore.lease..",
                             "io.metastore.member..",
                             "io.metastore.alarm..",
+                            "io.metastore.level..",
                             "io.metastore.auth..",
                             "io.metastore.verification..",
                             "io.metastore.engine..",
@@ -300,6 +306,7 @@ final class ArchitectureTest {
                             "io.metastore.lease..",
                             "io.metastore.member..",
                             "io.metastore.alarm..",
+                            "io.metastore.level..",
                             "io.metastore.auth..")
                     .should()
                     .callMethod(System.class, "currentTimeMillis")

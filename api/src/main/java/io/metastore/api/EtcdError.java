@@ -110,6 +110,12 @@ public enum EtcdError {
             Code.FAILED_PRECONDITION, "etcdserver: cluster has a downgrade job in progress"),
     NO_INFLIGHT_DOWNGRADE(Code.FAILED_PRECONDITION, "etcdserver: no inflight downgrade job"),
 
+    /** MetaStore's own: a feature that not all members are known to have. */
+    LEVEL_TOO_LOW(
+            Code.FAILED_PRECONDITION,
+            "metastore: this feature needs a higher level of the cluster; when all members run"
+                    + " this version, run \"metastore upgrade finish\""),
+
     CANCELED(Code.CANCELLED, "etcdserver: request canceled"),
     DEADLINE_EXCEEDED(Code.DEADLINE_EXCEEDED, "etcdserver: context deadline exceeded"),
 

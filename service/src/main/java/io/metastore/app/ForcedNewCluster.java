@@ -40,7 +40,7 @@ final class ForcedNewCluster {
                             + " earlier start. Remove it from the settings. To use it again,"
                             + " start once without it first.");
         } else {
-            file.write(owner.get().toBuilder().clearForcedNewCluster().build());
+            file.update(DataOwner.Builder::clearForcedNewCluster);
         }
         return false;
     }
@@ -48,10 +48,7 @@ final class ForcedNewCluster {
     /** Remembers that the flag has taken effect, or that the cluster is new anyway. */
     void done() {
         if (requested) {
-            file.read()
-                    .filter(owner -> !owner.getForcedNewCluster())
-                    .map(owner -> owner.toBuilder().setForcedNewCluster(true).build())
-                    .ifPresent(file::write);
+            file.update(owner -> owner.setForcedNewCluster(true));
         }
     }
 }

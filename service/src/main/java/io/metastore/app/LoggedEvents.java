@@ -1,6 +1,7 @@
 package io.metastore.app;
 
 import io.metastore.app.config.NodeConfig;
+import io.metastore.datadir.DirectoryLevel;
 import io.metastore.log.AuditLog;
 import io.metastore.log.LogLine;
 import io.metastore.node.membership.MemberRemovedException;
@@ -14,10 +15,12 @@ final class LoggedEvents implements NodeEvents {
 
     private final NodeConfig config;
     private final AuditLog auditLog;
+    private final DirectoryLevel directory;
 
-    LoggedEvents(NodeConfig config, AuditLog auditLog) {
+    LoggedEvents(NodeConfig config, AuditLog auditLog, DirectoryLevel directory) {
         this.config = config;
         this.auditLog = auditLog;
+        this.directory = directory;
     }
 
     @Override
@@ -31,6 +34,13 @@ final class LoggedEvents implements NodeEvents {
             MemberIdentity.removed(config);
         }
         FatalFailure.stop(cause);
+    }
+
+    @Override
+    public void levelMet(int level) {
+        if (directory.raise(level)) {
+            happened(LogLine.info("the cluster is at level " + level).fact("cluster-level", level));
+        }
     }
 
     @Override

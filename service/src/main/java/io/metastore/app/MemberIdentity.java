@@ -48,10 +48,9 @@ final class MemberIdentity {
             throw new MemberRemovedException(owner.getMemberId());
         }
         checkScheme(config, owner, peers);
-        DataOwner first = owner.toBuilder().clearForcedNewCluster().build();
         if (!owner.getJoined()
                 && config.cluster().srv().isEmpty()
-                && !first.equals(NodeSettingsMapping.identity(config).owner())) {
+                && !isDescribedBy(config, owner)) {
             LOG.warnf(
                     "ignoring the settings for a new cluster: %s already belongs to"
                             + " member %s of cluster %s",
@@ -81,10 +80,15 @@ final class MemberIdentity {
                 });
     }
 
+    private static boolean isDescribedBy(NodeConfig config, DataOwner owner) {
+        DataOwner described = NodeSettingsMapping.identity(config).owner();
+        return described.getMemberId() == owner.getMemberId()
+                && described.getCluster().equals(owner.getCluster());
+    }
+
     /** Records that the member was removed, so that its data is never used again. */
     static void removed(NodeConfig config) {
-        ClusterFile file = new ClusterFile(config.member().walDirectory());
-        file.read().ifPresent(owner -> file.write(owner.toBuilder().setRemoved(true).build()));
+        new ClusterFile(config.member().walDirectory()).update(owner -> owner.setRemoved(true));
     }
 
     private static Identity first(NodeConfig config, Optional<Certificates> peers) {

@@ -8,6 +8,7 @@ import io.metastore.app.metrics.NodeHistograms;
 import io.metastore.app.stop.OrderlyStop;
 import io.metastore.connection.client.ClientConnections;
 import io.metastore.datadir.ClusterFile;
+import io.metastore.datadir.DirectoryLevel;
 import io.metastore.datadir.MemberFiles;
 import io.metastore.engine.Engine;
 import io.metastore.engine.SnapshotFileFormat;
@@ -15,12 +16,14 @@ import io.metastore.engine.StateStorage;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.grpc.interceptor.EndlessCalls;
+import io.metastore.level.Level;
 import io.metastore.log.AuditLog;
 import io.metastore.node.Node;
 import io.metastore.node.NodeSettings;
 import io.metastore.node.runtime.NodeDurations;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.peer.PeerAddress;
+import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerLimits;
 import io.metastore.raft.jraft.JRaftConsensus;
 import io.metastore.raft.jraft.network.PeerAccess;
@@ -56,12 +59,15 @@ final class NodeProducer {
             NodeHistograms histograms,
             ConsensusMetrics measured,
             AuditLog auditLog) {
+        var level = new DirectoryLevel(new ClusterFile(config.member().walDirectory()));
         Node node =
                 new Node(
                         settings,
                         storage(config.member()),
                         new JRaftConsensus(
-                                settings.consensus(), peerAccess(config, certificates), measured),
+                                settings.consensus(),
+                                peerAccess(config, certificates, level),
+                                measured),
                         NodeEnvironment.ofThisMachine(
                                 settings.requests().waitingSearchesMax(),
                                 new NodeDurations(
@@ -70,7 +76,7 @@ final class NodeProducer {
                                         histograms.backendDefragment(),
                                         histograms.hash(),
                                         histograms.hashRevision()),
-                                new LoggedEvents(config, auditLog)));
+                                new LoggedEvents(config, auditLog, level)));
         node.ready().thenRunAsync(forcedNewCluster(config)::done);
         return node;
     }
@@ -95,7 +101,8 @@ final class NodeProducer {
         auditLog.close();
     }
 
-    private static PeerAccess peerAccess(NodeConfig config, MemberCertificates certificates) {
+    private static PeerAccess peerAccess(
+            NodeConfig config, MemberCertificates certificates, DirectoryLevel level) {
         List<PeerAddress> addresses =
                 config.urls().listenPeer().stream()
                         .map(
@@ -110,7 +117,8 @@ final class NodeProducer {
                 addresses.get(0).secure(),
                 addresses.subList(1, addresses.size()),
                 config.security().peerOrigins(),
-                peerLimits(config));
+                peerLimits(config),
+                new PeerLevels(Level.HIGHEST.number(), level::current));
     }
 
     static PeerLimits peerLimits(NodeConfig config) {

@@ -19,6 +19,7 @@ import io.metastore.node.membership.LeadershipTransfer;
 import io.metastore.node.raftkv.NodeFacts;
 import io.metastore.node.raftkv.RaftKvService;
 import io.metastore.node.replication.Leadership;
+import io.metastore.node.upgrade.UpgradeService;
 import io.metastore.watch.WatchHub;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -59,6 +60,12 @@ final class ServiceProducer {
     @Singleton
     BrowseService browsing(Node node) {
         return node.services().browsing();
+    }
+
+    @Produces
+    @Singleton
+    UpgradeService upgrades(Node node) {
+        return node.services().upgrades();
     }
 
     @Produces

@@ -4,7 +4,9 @@ import com.google.protobuf.Message;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.command.Command;
+import io.metastore.command.LevelRaise;
 import io.metastore.engine.WriteBatch;
+import io.metastore.member.MemberStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -131,6 +133,7 @@ public final class Applier {
                     MEMBER_PROMOTION,
                     MEMBER_SURVIVAL ->
                     MemberApplier.apply(context, stores.members(), command);
+            case LEVEL_RAISE -> raiseLevel(command.getLevelRaise(), context.batch());
             case ALARM -> AlarmApplier.apply(context, stores.alarms(), command.getAlarm());
             case AUTH_ENABLE,
                     AUTH_DISABLE,
@@ -150,5 +153,14 @@ public final class Applier {
                     throw new IllegalStateException(
                             "log entry carries a command that this version does not know");
         };
+    }
+
+    /** Returns the level afterwards. */
+    private LevelRaise raiseLevel(LevelRaise raise, WriteBatch batch) {
+        if (MemberStore.members(batch).stream()
+                .allMatch(member -> raise.getMemberIdsList().contains(member.getID()))) {
+            stores.level().raise(batch, raise.getLevel());
+        }
+        return LevelRaise.newBuilder().setLevel(stores.level().current()).build();
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import io.metastore.command.Command;
 import io.metastore.command.CommandList;
+import io.metastore.level.CommandFields;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -24,16 +25,10 @@ public record Entry(long proposerId, long sequence, long leaseClockMillis, List<
     private static final int LEASE_CLOCK_OFFSET = 2 * Long.BYTES;
 
     /**
-     * The maximum nesting depth of messages. The parsers of requests allow 100 levels, and an entry
-     * adds two more. An entry must always accept what a request parser has accepted.
-     */
-    private static final int NESTING_MAX = 200;
-
-    /**
      * Decodes an entry. The commands refer to {@code bytes} instead of copying them.
      *
      * @throws IllegalStateException if the bytes are not an entry, which means that the log is
-     *     corrupt
+     *     corrupt, or if they have a field that this version does not know
      */
     public static Entry parse(byte[] bytes) {
         if (bytes.length < HEADER_BYTES) {
@@ -45,9 +40,10 @@ public record Entry(long proposerId, long sequence, long leaseClockMillis, List<
         CodedInputStream body =
                 UnsafeByteOperations.unsafeWrap(bytes, HEADER_BYTES, length).newCodedInput();
         body.enableAliasing(true);
-        body.setRecursionLimit(NESTING_MAX);
+        body.setRecursionLimit(CommandFields.NESTING_MAX);
         try {
             List<Command> commands = CommandList.parseFrom(body).getCommandsList();
+            CommandFields.requireKnown(CodedInputStream.newInstance(bytes, HEADER_BYTES, length));
             return new Entry(header.getLong(), header.getLong(), header.getLong(), commands);
         } catch (IOException e) {
             throw new IllegalStateException("log entry cannot be decoded", e);

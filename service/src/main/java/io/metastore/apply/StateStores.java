@@ -4,24 +4,34 @@ import io.metastore.alarm.AlarmStore;
 import io.metastore.auth.AuthStore;
 import io.metastore.engine.Engine;
 import io.metastore.lease.LeaseStore;
+import io.metastore.level.LevelStore;
 import io.metastore.member.MemberStore;
 import io.metastore.mvcc.MvccStore;
 
 /** The stores that commands change: one for each kind of data, all over one engine. */
 public record StateStores(
-        MvccStore keys, LeaseStore leases, MemberStore members, AlarmStore alarms, AuthStore auth) {
+        MvccStore keys,
+        LeaseStore leases,
+        MemberStore members,
+        AlarmStore alarms,
+        AuthStore auth,
+        LevelStore level) {
     /** Opens the stores of an engine. */
     public static StateStores of(Engine engine) {
+        // First, because rows of an unknown level must not be read.
+        var level = new LevelStore(engine);
         return new StateStores(
                 new MvccStore(engine),
                 new LeaseStore(engine),
                 new MemberStore(engine),
                 new AlarmStore(engine),
-                new AuthStore(engine));
+                new AuthStore(engine),
+                level);
     }
 
     /** Reloads what the stores keep in memory, after the state of the engine was replaced. */
     public void reload() {
+        level.reload();
         leases.reload();
         alarms.reload();
         auth.reload();

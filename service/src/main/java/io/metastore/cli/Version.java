@@ -1,10 +1,8 @@
 package io.metastore.cli;
 
 import io.metastore.api.EtcdVersion;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.Properties;
+import io.metastore.level.Level;
+import io.metastore.level.ThisProgram;
 
 /** The version of this build. */
 public final class Version {
@@ -12,31 +10,21 @@ public final class Version {
 
     /** The version of MetaStore. */
     public static String metaStore() {
-        return build().getProperty("version");
+        return ThisProgram.version();
     }
 
     /** The output of {@code metastore version}. Tools for etcd rely on the order of its lines. */
     static String text() {
-        String commit = build().getProperty("commit");
-        // Without a commit, the build leaves the placeholder.
-        String sha = commit.startsWith("$") ? "" : "Git SHA: " + commit + "\n";
-        return "metastore Version: %s\netcd Version: %s\n%sJava Version: %s\nOS/Arch: %s/%s\n"
+        String commit = ThisProgram.commit();
+        String sha = commit.isEmpty() ? "" : "Git SHA: " + commit + "\n";
+        return "metastore Version: %s\netcd Version: %s\n%sJava Version: %s\nOS/Arch: %s/%s\nHighest Level: %d\n"
                 .formatted(
                         metaStore(),
                         EtcdVersion.RELEASE,
                         sha,
                         System.getProperty("java.version"),
                         System.getProperty("os.name").toLowerCase(java.util.Locale.ROOT),
-                        System.getProperty("os.arch"));
-    }
-
-    private static Properties build() {
-        var build = new Properties();
-        try (InputStream file = Version.class.getResourceAsStream("build.properties")) {
-            build.load(file);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
-        return build;
+                        System.getProperty("os.arch"),
+                        Level.HIGHEST.number());
     }
 }

@@ -2,11 +2,13 @@ package io.metastore.datadir;
 
 import io.metastore.command.DataOwner;
 import io.metastore.disk.DurableFiles;
+import io.metastore.level.Level;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The file that identifies the cluster and the member of a data directory, and the initial members.
@@ -14,9 +16,6 @@ import java.util.Optional;
  */
 public final class ClusterFile {
     static final String NAME = "cluster";
-
-    /** The newest directory layout that this version can read. */
-    private static final int LAYOUT = 0;
 
     private final Path directory;
 
@@ -40,10 +39,13 @@ public final class ClusterFile {
             if (owner.getMemberId() == 0 || owner.getCluster().getMembersCount() == 0) {
                 throw new IOException("it names no members");
             }
-            if (owner.getLayout() > LAYOUT) {
+            if (owner.getLayout() > Level.HIGHEST.number()) {
                 throw new DataDirectoryException(
-                        "%s was written by a newer MetaStore (layout %d, this program knows %d)."
-                                        .formatted(directory, owner.getLayout(), LAYOUT)
+                        "%s was written by a newer MetaStore (level %d, this program knows %d)."
+                                        .formatted(
+                                                directory,
+                                                owner.getLayout(),
+                                                Level.HIGHEST.number())
                                 + " Start it with that version or a newer one.");
             }
             return Optional.of(owner);
@@ -55,6 +57,17 @@ public final class ClusterFile {
                             + ". Restore the data directory from a backup, or remove this member"
                             + " from its cluster and add it with an empty one.",
                     e);
+        }
+    }
+
+    /** Changes the file if it exists. Threads that do so at once lose no change. */
+    public void update(UnaryOperator<DataOwner.Builder> change) {
+        synchronized (ClusterFile.class) {
+            DataOwner before = read().orElse(null);
+            DataOwner after = before == null ? null : change.apply(before.toBuilder()).build();
+            if (after != null && !after.equals(before)) {
+                write(after);
+            }
         }
     }
 

@@ -168,10 +168,7 @@ public final class SnapshotFile implements SnapshotSource {
             throw input.corrupt("this is not a snapshot");
         }
         // Check this before the checksum, because another version may have a different header.
-        int version = bytes.getInt();
-        if (version != FORMAT_VERSION) {
-            throw input.corrupt("format version " + version + " instead of " + FORMAT_VERSION);
-        }
+        new FormatVersions(FORMAT_VERSION).require(bytes.getInt(), input::corrupt);
         Header header = new Header(bytes.getLong(), bytes.getLong());
         if (checksumBefore(bytes) != bytes.getInt()) {
             throw input.corrupt("wrong checksum of the header");

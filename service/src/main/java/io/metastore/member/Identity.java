@@ -3,6 +3,7 @@ package io.metastore.member;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.command.ClusterBootstrap;
 import io.metastore.command.DataOwner;
+import io.metastore.level.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,8 @@ import java.util.Map;
  * @param bootstrapMembers the initial members of the cluster, including this one. If this member
  *     joined a running cluster: the members at that time
  * @param joined whether this member joined a running cluster
+ * @param initialLevel the highest level of the program with which this member founded its cluster;
+ *     0 if it joined
  */
 public record Identity(
         long clusterId,
@@ -23,20 +26,28 @@ public record Identity(
         String name,
         List<String> clientUrls,
         List<Member> bootstrapMembers,
-        boolean joined) {
+        boolean joined,
+        int initialLevel) {
     public Identity {
         clientUrls = List.copyOf(clientUrls);
         bootstrapMembers = List.copyOf(bootstrapMembers);
     }
 
-    /** The identity of an initial member. */
+    /** The identity of an initial member of a cluster that begins now. */
     public Identity(
             long clusterId,
             long memberId,
             String name,
             List<String> clientUrls,
             List<Member> bootstrapMembers) {
-        this(clusterId, memberId, name, clientUrls, bootstrapMembers, false);
+        this(
+                clusterId,
+                memberId,
+                name,
+                clientUrls,
+                bootstrapMembers,
+                false,
+                Level.HIGHEST.number());
     }
 
     /**
@@ -79,7 +90,8 @@ public record Identity(
                 name,
                 clientUrls,
                 owner.getCluster().getMembersList(),
-                owner.getJoined());
+                owner.getJoined(),
+                owner.getInitialLevel());
     }
 
     /** The part of this identity that the data directory stores. */
@@ -87,6 +99,7 @@ public record Identity(
         return DataOwner.newBuilder()
                 .setMemberId(memberId)
                 .setJoined(joined)
+                .setInitialLevel(initialLevel)
                 .setCluster(
                         ClusterBootstrap.newBuilder()
                                 .setClusterId(clusterId)

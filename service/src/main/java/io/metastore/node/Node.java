@@ -3,6 +3,7 @@ package io.metastore.node;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.apply.Applier;
 import io.metastore.engine.StateStorage;
 import io.metastore.member.Identity;
@@ -41,6 +42,7 @@ import io.metastore.node.state.RoleTracker;
 import io.metastore.node.state.StateFigures;
 import io.metastore.node.state.StateSnapshots;
 import io.metastore.node.state.Stores;
+import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
 import io.metastore.watch.WatchEnvironment;
@@ -78,6 +80,7 @@ public final class Node implements AutoCloseable {
     private final Maintenance maintenance;
     private final Authentication authentication;
     private final NodeServices services;
+    private final CompletionStage<Void> ready;
 
     /**
      * @param consensus the log of this member, not started yet
@@ -92,6 +95,7 @@ public final class Node implements AutoCloseable {
         this.consensus = consensus;
         guard = new CorruptionGuard(environment.events()::failed);
         stores = Stores.of(storage);
+        stores.level().beforeEachLevel(environment.events()::levelMet);
         stats = new NodeStats(environment.nanoTime());
         replication = Replication.of(settings, stores, consensus, environment, stats);
         space = createSpaceGuards();
@@ -131,6 +135,13 @@ public final class Node implements AutoCloseable {
                         environment);
         maintenance = createMaintenance();
         services = new NodeServices(this);
+        // From then on, clients may ask for the revision of an earlier time.
+        ready =
+                publisher
+                        .published()
+                        .thenCompose(
+                                done -> services.upgrades().raiseNewCluster(environment.timer()))
+                        .thenRun(maintenance.revisionTimes()::sample);
     }
 
     private boolean isRecovering() {
@@ -236,7 +247,6 @@ public final class Node implements AutoCloseable {
         Verification verification = verification();
         verification.checkInitially();
         verification.start();
-        var unused = ready();
         publisher.publish();
     }
 
@@ -258,11 +268,24 @@ public final class Node implements AutoCloseable {
 
     private PeerRequestHandler peerRequestHandler() {
         return new PeerRequestHandler(
-                services.maintenance()::status,
+                this::progress,
                 replication.log(),
                 membership,
                 maintenance.hashes(),
                 new RemoteRequests(maintenance.defragmentation(), membership.transfer()));
+    }
+
+    /** What this member says about itself to the others. */
+    private ProgressResponse progress() {
+        StatusResponse status = services.maintenance().status();
+        return services.upgrades()
+                .report()
+                .setCommittedIndex(status.getRaftIndex())
+                .setAppliedIndex(status.getRaftAppliedIndex())
+                .setVersion(status.getVersion())
+                .setDataBytes(status.getDbSize())
+                .setDataBytesInUse(status.getDbSizeInUse())
+                .build();
     }
 
     private Verification verification() {
@@ -283,8 +306,7 @@ public final class Node implements AutoCloseable {
 
     /** Completes when the cluster has a leader and knows where this member serves its clients. */
     public CompletionStage<Void> ready() {
-        // From then on, clients may ask for the revision of an earlier time.
-        return publisher.published().thenRun(maintenance.revisionTimes()::sample);
+        return ready;
     }
 
     /** What this member does for its clients. */

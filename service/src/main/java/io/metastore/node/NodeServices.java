@@ -27,6 +27,7 @@ import io.metastore.node.membership.ClusterService;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.remote.RemoteMembers;
 import io.metastore.node.state.Stores;
+import io.metastore.node.upgrade.UpgradeService;
 
 /**
  * What a node does for its clients. Each service exists once, because some of them count and limit
@@ -46,6 +47,7 @@ public final class NodeServices {
     private final ClusterService cluster;
     private final MaintenanceService maintenance;
     private final RemoteMembers remoteMembers;
+    private final UpgradeService upgrades;
 
     NodeServices(Node node) {
         Replication log = node.replication;
@@ -83,6 +85,13 @@ public final class NodeServices {
                         log.leadership(),
                         new PeerRequestSender(node.consensus),
                         node.settings.proposals().timeoutMillis());
+        upgrades =
+                new UpgradeService(
+                        node.identity(),
+                        node.cluster(),
+                        node.stores.level(),
+                        new PeerRequestSender(node.consensus),
+                        log.proposals());
     }
 
     private static Callers callers(Node node) {
@@ -188,6 +197,10 @@ public final class NodeServices {
 
     public MaintenanceService maintenance() {
         return maintenance;
+    }
+
+    public UpgradeService upgrades() {
+        return upgrades;
     }
 
     /** The other members, for clients that reach only this one. */

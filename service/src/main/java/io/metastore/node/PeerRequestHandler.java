@@ -2,7 +2,6 @@ package io.metastore.node;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.node.maintenance.HashService;
 import io.metastore.node.membership.MembershipController;
 import io.metastore.node.remote.RemoteRequests;
@@ -19,22 +18,22 @@ import java.util.function.Supplier;
  * the leader's log, and the requests of {@link PeerRequestSender}. Transport threads; never blocks.
  */
 final class PeerRequestHandler implements PeerHandler {
-    private final Supplier<StatusResponse> status;
+    private final Supplier<ProgressResponse> progress;
     private final LeaderLog log;
     private final MembershipController membership;
     private final HashService hashes;
     private final RemoteRequests remote;
 
     /**
-     * @param status returns the current status of this member
+     * @param progress returns what this member says about itself
      */
     PeerRequestHandler(
-            Supplier<StatusResponse> status,
+            Supplier<ProgressResponse> progress,
             LeaderLog log,
             MembershipController membership,
             HashService hashes,
             RemoteRequests remote) {
-        this.status = status;
+        this.progress = progress;
         this.log = log;
         this.membership = membership;
         this.hashes = hashes;
@@ -60,7 +59,7 @@ final class PeerRequestHandler implements PeerHandler {
 
     private CompletionStage<? extends Message> answer(PeerRequest request) {
         return switch (request.getRequestCase()) {
-            case PROGRESS -> CompletableFuture.completedStage(progress());
+            case PROGRESS -> CompletableFuture.completedStage(progress.get());
             case CLUSTER -> CompletableFuture.completedStage(membership.describeCluster());
             case RAFT_MEMBERSHIP ->
                     membership.raftMembership(request.getRaftMembership().getMemberId());
@@ -72,17 +71,6 @@ final class PeerRequestHandler implements PeerHandler {
                     remote.moveLeader(request.getLeadershipTransfer().getTargetId());
             case REQUEST_NOT_SET -> unknown();
         };
-    }
-
-    private ProgressResponse progress() {
-        StatusResponse current = status.get();
-        return ProgressResponse.newBuilder()
-                .setCommittedIndex(current.getRaftIndex())
-                .setAppliedIndex(current.getRaftAppliedIndex())
-                .setVersion(current.getVersion())
-                .setDataBytes(current.getDbSize())
-                .setDataBytesInUse(current.getDbSizeInUse())
-                .build();
     }
 
     private static CompletionStage<Message> unknown() {

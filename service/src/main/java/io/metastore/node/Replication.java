@@ -1,5 +1,6 @@
 package io.metastore.node;
 
+import io.metastore.level.CommandFields;
 import io.metastore.node.disk.DataDisks;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.LeaderDiskStatus;
@@ -55,6 +56,7 @@ record Replication(
                         settings.proposals(),
                         leadership,
                         new EntryRouter(log, consensus, leadership, leaderDisk, timeoutMillis),
+                        command -> CommandFields.KNOWN.encode(command, stores.level().current()),
                         environment.nanoTime());
         return new Replication(
                 leadership,

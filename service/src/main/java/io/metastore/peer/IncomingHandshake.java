@@ -80,9 +80,11 @@ final class IncomingHandshake extends ChannelInboundHandlerAdapter {
             // The time for the handshake was over before the name server answered.
             return;
         }
-        String refusal = refusal(handshake);
+        Handshake own = Handshake.of(settings, handshake.sender().memberId());
+        String mismatch = own.versionMismatch(handshake);
+        String refusal = mismatch == null ? refusal(handshake) : mismatch;
         if (refusal == null) {
-            Handshake answer = Handshake.of(settings.self(), handshake.sender().memberId());
+            Handshake answer = own.agreeWith(handshake);
             context.writeAndFlush(
                     Frame.encode(context.alloc(), Frame.HANDSHAKE, 0, answer.encode()));
             admit(context, handshake.sender().memberId());
@@ -109,9 +111,6 @@ final class IncomingHandshake extends ChannelInboundHandlerAdapter {
     private @Nullable String refusal(Handshake handshake) {
         PeerIdentity sender = handshake.sender();
         PeerIdentity self = settings.self();
-        if (handshake.version() < Handshake.VERSION) {
-            return "unknown version of the protocol: " + handshake.version();
-        }
         if (sender.isStranger()) {
             return null;
         }
@@ -122,7 +121,7 @@ final class IncomingHandshake extends ChannelInboundHandlerAdapter {
             return "this is member " + Long.toHexString(self.memberId());
         }
         return members.test(sender.memberId())
-                ? null
+                ? settings.levels().rejection(handshake)
                 : "member " + Long.toHexString(sender.memberId()) + " is not known here";
     }
 

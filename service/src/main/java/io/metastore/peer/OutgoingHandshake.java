@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /** Introduces this member on a new connection and waits until the other end agrees. */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails ends the connection
@@ -33,7 +34,7 @@ final class OutgoingHandshake extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        Handshake handshake = Handshake.of(settings.self(), receiverId);
+        Handshake handshake = Handshake.of(settings, receiverId);
         context.writeAndFlush(
                 Frame.encode(context.alloc(), Frame.HANDSHAKE, 0, handshake.encode()));
     }
@@ -48,14 +49,23 @@ final class OutgoingHandshake extends ChannelInboundHandlerAdapter {
             return;
         }
         Handshake answer = Handshake.decode(RequestType.read(Struct.parser(), frame.payload()));
-        if (receiverId != 0 && answer.sender().memberId() != receiverId) {
-            fail(context, new HandshakeException("another member answers at this address"));
+        String rejection = rejection(answer);
+        if (rejection != null) {
+            fail(context, new HandshakeException(rejection));
             return;
         }
         context.pipeline().get(FrameReader.class).acceptLargeFrames();
         var connection = new OutgoingConnection(link, receiverId, settings, context.channel());
         context.pipeline().replace(this, null, connection);
         opened.complete(connection);
+    }
+
+    private @Nullable String rejection(Handshake answer) {
+        if (receiverId != 0 && answer.sender().memberId() != receiverId) {
+            return "another member answers at this address";
+        }
+        String mismatch = Handshake.of(settings, receiverId).versionMismatch(answer);
+        return mismatch == null ? settings.levels().rejection(answer) : mismatch;
     }
 
     @Override

@@ -130,8 +130,8 @@ class StartDirectoryTest {
 
     @Test
     void a_newer_layout_is_refused() {
-        new ClusterFile(data.resolve("member")).write(OWNER.toBuilder().setLayout(1).build());
-        refused("newer MetaStore", "layout 1");
+        new ClusterFile(data.resolve("member")).write(OWNER.toBuilder().setLayout(99).build());
+        refused("newer MetaStore", "level 99");
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
-import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.member.Identity;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MembershipController;
@@ -13,6 +12,7 @@ import io.metastore.peer.ClusterRequest;
 import io.metastore.peer.ClusterResponse;
 import io.metastore.peer.PeerRequest;
 import io.metastore.peer.ProgressRequest;
+import io.metastore.peer.ProgressResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ final class PeerRequestHandlerTest {
     private final ReplicaFixture member = new ReplicaFixture(1);
     private final PeerRequestHandler handler =
             new PeerRequestHandler(
-                    StatusResponse::getDefaultInstance,
+                    ProgressResponse::getDefaultInstance,
                     null,
                     new MembershipController(
                             new ClusterView(

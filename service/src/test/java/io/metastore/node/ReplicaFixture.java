@@ -15,6 +15,7 @@ import io.metastore.engine.SnapshotFormats;
 import io.metastore.engine.StateStorage;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.lease.LeaseStore;
+import io.metastore.level.CommandFields;
 import io.metastore.member.Identity;
 import io.metastore.member.MemberStore;
 import io.metastore.mvcc.MvccStore;
@@ -81,6 +82,7 @@ public final class ReplicaFixture {
                             sent.add(entry);
                             return new CompletableFuture<>();
                         },
+                        command -> CommandFields.KNOWN.encode(command, stores.level().current()),
                         timer::nanoTime);
         Identity identity = new Identity(9, 1, "one", List.of(), List.of());
         headers = new Headers(identity, leadership, store::revision);

@@ -106,7 +106,7 @@ public final class SoloMember implements AutoCloseable {
                         .build();
         Peer peer = new Peer(1, "127.0.0.1", 1);
         return new NodeSettings(
-                new Identity(7, 1, "m1", List.of("http://127.0.0.1:2"), List.of(self), false),
+                new Identity(7, 1, "m1", List.of("http://127.0.0.1:2"), List.of(self)),
                 new ConsensusConfig(
                         "m1",
                         peer,

@@ -46,7 +46,7 @@ final class HostileFramesTest {
                 ByteBufAllocator.DEFAULT,
                 Frame.HANDSHAKE,
                 0,
-                Handshake.of(new PeerIdentity(TestPeers.CLUSTER, TestPeers.ONE), TestPeers.TWO)
+                Handshake.of(TestPeers.settings(TestPeers.CLUSTER, TestPeers.ONE), TestPeers.TWO)
                         .encode());
     }
 

@@ -100,6 +100,7 @@ final class OriginCheckTest {
     private static PeerSettings settings(long memberId, Certificates certificates) {
         return new PeerSettings(
                 new PeerIdentity(CLUSTER, memberId),
+                PeerLevels.NONE,
                 Optional.of(certificates),
                 20_000,
                 60_000,

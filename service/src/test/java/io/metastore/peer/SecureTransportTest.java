@@ -99,6 +99,7 @@ final class SecureTransportTest {
     private static PeerSettings settings(long memberId, Optional<Certificates> certificates) {
         return new PeerSettings(
                 new PeerIdentity(CLUSTER, memberId),
+                PeerLevels.NONE,
                 certificates,
                 20_000,
                 60_000,
@@ -238,7 +239,7 @@ final class SecureTransportTest {
         var socket = (SSLSocket) sockets.createSocket("127.0.0.1", port);
         socket.setSoTimeout(TestPeers.SILENCE_MILLIS);
         socket.setEnabledProtocols(new String[] {"TLSv1.2"});
-        Struct hello = Handshake.of(new PeerIdentity(CLUSTER, ONE), TWO).encode();
+        Struct hello = Handshake.of(TestPeers.settings(CLUSTER, ONE), TWO).encode();
         ByteBuf frame = Frame.encode(UnpooledByteBufAllocator.DEFAULT, Frame.HANDSHAKE, 0, hello);
         socket.getOutputStream().write(ByteBufUtil.getBytes(frame));
         frame.release();

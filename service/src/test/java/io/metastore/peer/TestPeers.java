@@ -42,7 +42,12 @@ final class TestPeers {
 
     static PeerSettings settings(PeerIdentity self, int silenceMillis) {
         return new PeerSettings(
-                self, Optional.empty(), CONNECT_MILLIS, silenceMillis, PeerTraffic.NONE);
+                self,
+                PeerLevels.NONE,
+                Optional.empty(),
+                CONNECT_MILLIS,
+                silenceMillis,
+                PeerTraffic.NONE);
     }
 
     static PeerTransport transport(PeerIdentity self, InetSocketAddress to) {

@@ -174,7 +174,7 @@ final class SimulatedMember {
                         .map(member -> new Peer(member, "127.0.0.1", member.intValue()))
                         .toList();
         return new NodeSettings(
-                new Identity(CLUSTER, id, name(), List.of("http://" + name()), members, false),
+                new Identity(CLUSTER, id, name(), List.of("http://" + name()), members),
                 new ConsensusConfig(
                         "simulated",
                         new Peer(id, "127.0.0.1", (int) id),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.metastore.engine.CorruptSnapshotException;
 import io.metastore.engine.EngineException;
+import io.metastore.engine.FormatVersions;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -80,9 +81,11 @@ record CheckpointList(long appliedIndex, long appliedTerm, List<Part> files) {
     }
 
     private static CheckpointList read(DataInputStream in, Path file) throws IOException {
-        if (in.readLong() != MAGIC || in.readInt() != VERSION) {
-            throw new CorruptSnapshotException(file + " is of another version of this program");
+        if (in.readLong() != MAGIC) {
+            throw new CorruptSnapshotException(file + " is not the list of a checkpoint");
         }
+        new FormatVersions(VERSION)
+                .require(in.readInt(), why -> new CorruptSnapshotException(file + " has " + why));
         long index = in.readLong();
         long term = in.readLong();
         int count = in.readInt();

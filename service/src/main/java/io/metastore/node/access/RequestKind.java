@@ -1,6 +1,8 @@
 package io.metastore.node.access;
 
 import com.google.protobuf.Message;
+import io.metastore.api.admin.UpgradeStatusRequest;
+import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AuthStatusRequest;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
@@ -34,6 +36,8 @@ public enum RequestKind {
     private static final Map<Class<? extends Message>, RequestKind> BY_TYPE =
             Map.ofEntries(
                     Map.entry(StatusRequest.class, STATUS),
+                    Map.entry(VersionRequest.class, STATUS),
+                    Map.entry(UpgradeStatusRequest.class, STATUS),
                     Map.entry(AuthenticateRequest.class, STATUS),
                     Map.entry(AuthStatusRequest.class, REPAIR),
                     Map.entry(AlarmRequest.class, REPAIR),

@@ -162,7 +162,8 @@ public final class ClusterJoin {
                 name,
                 clientUrls,
                 cluster.getMembersList(),
-                true);
+                true,
+                0);
     }
 
     private static IllegalStateException bootstrapped(long memberId) {

@@ -31,7 +31,7 @@ public final class PeerRequestSender {
         this.consensus = consensus;
     }
 
-    CompletionStage<ProgressResponse> progress(long memberId) {
+    public CompletionStage<ProgressResponse> progress(long memberId) {
         return send(
                 memberId,
                 PeerRequest.newBuilder().setProgress(ProgressRequest.getDefaultInstance()),

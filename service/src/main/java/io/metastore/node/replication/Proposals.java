@@ -2,6 +2,7 @@ package io.metastore.node.replication;
 
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
+import io.metastore.api.EtcdException;
 import io.metastore.apply.Answers;
 import io.metastore.apply.ClientWrites;
 import io.metastore.apply.Outcome;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ public final class Proposals {
     private final ProposalLimits limits;
     private final Leadership leadership;
     private final EntrySender sender;
+    private final Function<Command, byte[]> encoder;
     private final LongSupplier nanoTime;
     private final LongAdder failed = new LongAdder();
 
@@ -44,16 +47,21 @@ public final class Proposals {
     /** Responses of the entries that are being applied. Apply thread only. */
     private final Deliveries deliveries = new Deliveries();
 
+    /**
+     * @param encoder throws an {@link EtcdException} for a command that must not enter the log
+     */
     public Proposals(
             long proposerId,
             ProposalLimits limits,
             Leadership leadership,
             EntrySender sender,
+            Function<Command, byte[]> encoder,
             LongSupplier nanoTime) {
         this.proposerId = proposerId;
         this.limits = limits;
         this.leadership = leadership;
         this.sender = sender;
+        this.encoder = encoder;
         this.nanoTime = nanoTime;
         this.queue = new ProposalQueue(limits);
         this.inFlight = new EntriesInFlight(proposerId, limits.entriesInFlightMax());
@@ -78,7 +86,12 @@ public final class Proposals {
      */
     public CompletionStage<Message> submit(
             Command command, AnswerRoom room, String client, Executor executor) {
-        byte[] encoded = command.toByteArray();
+        byte[] encoded;
+        try {
+            encoded = encoder.apply(command);
+        } catch (EtcdException e) {
+            return refused(e.error());
+        }
         if (encoded.length > limits.requestBytesMax()) {
             return refused(EtcdError.REQUEST_TOO_LARGE);
         }

@@ -12,6 +12,12 @@ public interface NodeEvents {
     /** Something an operator should know. */
     void happened(LogLine line);
 
+    /**
+     * The cluster has this level, or is about to. Must keep older programs from the data directory
+     * before it returns. May be called with the same level again.
+     */
+    default void levelMet(int level) {}
+
     /** Where to write who did what. */
     default AuditLog auditLog() {
         return AuditLog.OFF;

@@ -6,6 +6,7 @@ import io.metastore.auth.AuthStore;
 import io.metastore.engine.Engine;
 import io.metastore.engine.StateStorage;
 import io.metastore.lease.LeaseStore;
+import io.metastore.level.LevelStore;
 import io.metastore.member.MemberStore;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.node.runtime.CorruptionGuard;
@@ -32,6 +33,10 @@ public record Stores(StateStorage storage, StateStores state) {
 
     public AlarmStore alarms() {
         return state.alarms();
+    }
+
+    public LevelStore level() {
+        return state.level();
     }
 
     /** Users and roles. */

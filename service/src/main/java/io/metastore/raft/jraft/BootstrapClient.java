@@ -2,6 +2,7 @@ package io.metastore.raft.jraft;
 
 import io.metastore.peer.PeerAddress;
 import io.metastore.peer.PeerIdentity;
+import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerSettings;
 import io.metastore.peer.PeerTraffic;
 import io.metastore.peer.PeerTransport;
@@ -42,6 +43,7 @@ public final class BootstrapClient implements AutoCloseable {
         var settings =
                 new PeerSettings(
                         PeerIdentity.STRANGER,
+                        PeerLevels.NONE,
                         certificates,
                         connectTimeoutMillis,
                         SILENCE_MILLIS,

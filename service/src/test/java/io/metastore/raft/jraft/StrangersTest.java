@@ -13,6 +13,7 @@ import io.metastore.Eventually;
 import io.metastore.peer.AnswerReceiver;
 import io.metastore.peer.PeerAddress;
 import io.metastore.peer.PeerIdentity;
+import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerSettings;
 import io.metastore.peer.PeerTraffic;
 import io.metastore.peer.PeerTransport;
@@ -60,7 +61,9 @@ final class StrangersTest {
     }
 
     private String refusal(PeerIdentity from, Message request) {
-        var settings = new PeerSettings(from, Optional.empty(), 60_000, 60_000, PeerTraffic.NONE);
+        var settings =
+                new PeerSettings(
+                        from, PeerLevels.NONE, Optional.empty(), 60_000, 60_000, PeerTraffic.NONE);
         var address = new PeerAddress("127.0.0.1", member.config().listenPort(), false);
         var answer = new CompletableFuture<String>();
         try (var transport = new PeerTransport(settings, id -> address, Runnable::run)) {

@@ -1,6 +1,7 @@
 package io.metastore.raft.jraft.network;
 
 import io.metastore.peer.PeerAddress;
+import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerLimits;
 import io.metastore.tls.Certificates;
 import java.util.List;
@@ -14,15 +15,18 @@ import java.util.Optional;
  * @param further addresses at which this member listens as well
  * @param originChecked whether certificates of other members must be for their addresses
  * @param limits for others than members
+ * @param levels which programs other members must have
  */
 public record PeerAccess(
         Optional<Certificates> certificates,
         boolean secure,
         List<PeerAddress> further,
         boolean originChecked,
-        PeerLimits limits) {
+        PeerLimits limits,
+        PeerLevels levels) {
     public static final PeerAccess NONE =
-            new PeerAccess(Optional.empty(), false, List.of(), false, PeerLimits.NONE);
+            new PeerAccess(
+                    Optional.empty(), false, List.of(), false, PeerLimits.NONE, PeerLevels.NONE);
 
     public PeerAccess {
         further = List.copyOf(further);

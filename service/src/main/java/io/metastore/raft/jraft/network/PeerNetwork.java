@@ -71,6 +71,7 @@ public final class PeerNetwork implements AutoCloseable {
         var settings =
                 new PeerSettings(
                         new PeerIdentity(config.group(), config.self().id()),
+                        access.levels(),
                         access.certificates(),
                         config.electionTimeoutMillis(),
                         silenceMillis,

@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
 import com.google.protobuf.Message;
 import io.metastore.peer.PeerAnswers;
 import io.metastore.peer.PeerIdentity;
+import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerSettings;
 import io.metastore.peer.PeerTraffic;
 import io.metastore.peer.PeerTransport;
@@ -42,7 +43,12 @@ final class LibraryCallbackTest {
     private final PeerTransport transport =
             new PeerTransport(
                     new PeerSettings(
-                            PeerIdentity.STRANGER, Optional.empty(), 1000, 1000, PeerTraffic.NONE),
+                            PeerIdentity.STRANGER,
+                            PeerLevels.NONE,
+                            Optional.empty(),
+                            1000,
+                            1000,
+                            PeerTraffic.NONE),
                     id -> null,
                     Runnable::run);
 

@@ -6,6 +6,7 @@ import io.metastore.Eventually;
 import io.metastore.Ports;
 import io.metastore.peer.OriginCheck;
 import io.metastore.peer.PeerIdentity;
+import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerLimits;
 import io.metastore.peer.PeerListener;
 import io.metastore.peer.PeerSettings;
@@ -28,7 +29,12 @@ final class MemberLookupTest {
 
     private static PeerSettings settings(long id) {
         return new PeerSettings(
-                new PeerIdentity("group", id), Optional.empty(), 5_000, 5_000, PeerTraffic.NONE);
+                new PeerIdentity("group", id),
+                PeerLevels.NONE,
+                Optional.empty(),
+                5_000,
+                5_000,
+                PeerTraffic.NONE);
     }
 
     private static MemberLookup lookup(PeerAddresses addresses, PeerTransport transport) {

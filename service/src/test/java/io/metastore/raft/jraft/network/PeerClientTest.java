@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.core.ReplicatorGroupImpl;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import io.metastore.peer.PeerIdentity;
+import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerSettings;
 import io.metastore.peer.PeerTraffic;
 import io.metastore.peer.PeerTransport;
@@ -25,7 +26,12 @@ class PeerClientTest {
     private final PeerTransport transport =
             new PeerTransport(
                     new PeerSettings(
-                            PeerIdentity.STRANGER, Optional.empty(), 1000, 1000, PeerTraffic.NONE),
+                            PeerIdentity.STRANGER,
+                            PeerLevels.NONE,
+                            Optional.empty(),
+                            1000,
+                            1000,
+                            PeerTraffic.NONE),
                     id -> null,
                     Runnable::run);
     private final PeerOptions options =

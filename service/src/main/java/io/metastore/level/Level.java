@@ -1,0 +1,39 @@
+package io.metastore.level;
+
+import java.util.Set;
+
+/**
+ * The levels that this program can run at. Add one for each release that changes a command, its
+ * effect, a row or the format of a file, and keep the earlier behaviour for clusters below it
+ * ({@link LevelStore#isAtLeast}). A released level never changes.
+ */
+public enum Level {
+    /** Everything from before there were levels. */
+    INITIAL(0),
+
+    /** All members stop at fields of commands that they do not know, and tell their level. */
+    KNOWN_FIELDS(1);
+
+    /** The highest level that this program can run at. */
+    public static final Level HIGHEST = values()[values().length - 1];
+
+    private final int number;
+
+    @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
+    private final Set<String> fields;
+
+    Level(int number, String... fields) {
+        this.number = number;
+        this.fields = Set.of(fields);
+    }
+
+    /** The number in the log, on disk and for users. */
+    public int number() {
+        return number;
+    }
+
+    /** The full names of the protobuf fields that commands may contain from this level on. */
+    public Set<String> fields() {
+        return fields;
+    }
+}

@@ -1,0 +1,165 @@
+package io.metastore.node.upgrade;
+
+import com.google.protobuf.Message;
+import io.metastore.api.admin.FinishUpgradeRequest;
+import io.metastore.api.admin.FinishUpgradeResponse;
+import io.metastore.api.admin.UpgradeStatusRequest;
+import io.metastore.api.admin.UpgradeStatusResponse;
+import io.metastore.api.admin.VersionRequest;
+import io.metastore.api.admin.VersionResponse;
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.auth.PermissionCheck;
+import io.metastore.command.Command;
+import io.metastore.command.LevelRaise;
+import io.metastore.level.LevelStore;
+import io.metastore.level.ThisProgram;
+import io.metastore.member.Identity;
+import io.metastore.node.access.Caller;
+import io.metastore.node.membership.ClusterView;
+import io.metastore.node.membership.PeerRequestSender;
+import io.metastore.node.replication.Proposals;
+import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.peer.ProgressResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
+/**
+ * Raises the level of the cluster: when an operator finishes an upgrade, and by itself in a new
+ * cluster. Any member can do so after all members, learners included, have said that they can
+ * follow. The command names them, and has no effect if another one was added meanwhile. Any thread.
+ */
+public final class UpgradeService {
+    /** How often a new cluster asks again while a founder is missing. */
+    static final long RETRY_MILLIS = 1000;
+
+    private final Identity identity;
+    private final ClusterView cluster;
+    private final LevelStore level;
+    private final PeerRequestSender requests;
+    private final Proposals proposals;
+
+    public UpgradeService(
+            Identity identity,
+            ClusterView cluster,
+            LevelStore level,
+            PeerRequestSender requests,
+            Proposals proposals) {
+        this.identity = identity;
+        this.cluster = cluster;
+        this.level = level;
+        this.requests = requests;
+        this.proposals = proposals;
+    }
+
+    /** The program of this member, and the level that it has applied. */
+    public VersionResponse version() {
+        return VersionResponse.newBuilder()
+                .setProgram(ThisProgram.describe())
+                .setLevel(level.current())
+                .build();
+    }
+
+    /** What this member tells the others about its program. */
+    public ProgressResponse.Builder report() {
+        var report = ProgressResponse.newBuilder().setOwnVersion(version());
+        return identity.joined() ? report : report.setInitialLevel(identity.initialLevel());
+    }
+
+    public CompletionStage<VersionResponse> version(VersionRequest request, Caller caller) {
+        return caller.permitted(
+                request,
+                PermissionCheck::signedIn,
+                () -> CompletableFuture.completedFuture(version()));
+    }
+
+    public CompletionStage<UpgradeStatusResponse> status(
+            UpgradeStatusRequest request, Caller caller) {
+        return caller.administering(
+                request, () -> survey().thenApplyAsync(Survey::status, caller.executor()));
+    }
+
+    /** Fails with {@link UpgradeRejectedException} unless all members can follow. */
+    public CompletionStage<FinishUpgradeResponse> finish(
+            FinishUpgradeRequest request, Caller caller) {
+        return caller.changing(
+                request,
+                PermissionCheck::root,
+                () -> survey().thenComposeAsync(all -> finish(all, caller), caller.executor()));
+    }
+
+    private CompletionStage<FinishUpgradeResponse> finish(Survey all, Caller caller) {
+        var response =
+                FinishUpgradeResponse.newBuilder()
+                        .setPreviousLevel(all.level())
+                        .setLevel(all.targetLevel())
+                        .build();
+        return all.targetLevel() > all.level()
+                ? raise(all, all.targetLevel(), caller.executor()).thenApply(raised -> response)
+                : CompletableFuture.completedFuture(response);
+    }
+
+    /**
+     * Brings a new cluster to the highest level that its founders share, and tries again until all
+     * of them run.
+     *
+     * @return completes after the first attempt, whatever its result
+     */
+    public CompletionStage<Void> raiseNewCluster(TaskScheduler timer) {
+        if (level.current() >= identity.initialLevel() || proposals.isStopped()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return survey().thenCompose(
+                        all ->
+                                all.initialLevel() > all.level()
+                                        ? raise(all, all.initialLevel(), timer)
+                                        : CompletableFuture.completedFuture(null))
+                .exceptionally(
+                        failure -> {
+                            timer.after(RETRY_MILLIS, () -> raiseNewCluster(timer));
+                            return null;
+                        });
+    }
+
+    private CompletionStage<Void> raise(Survey all, int to, Executor executor) {
+        List<String> obstacles = all.obstacles(to);
+        if (!obstacles.isEmpty()) {
+            throw new UpgradeRejectedException(obstacles);
+        }
+        return proposals
+                .submit(Command.newBuilder().setLevelRaise(all.raise(to)).build(), executor)
+                .thenAccept(reached -> requireReached(reached, to));
+    }
+
+    private static void requireReached(Message reached, int wanted) {
+        if (((LevelRaise) reached).getLevel() < wanted) {
+            throw new UpgradeRejectedException(List.of("a member was added meanwhile: try again"));
+        }
+    }
+
+    /** Asks all members at once. Completes on any thread, and never fails. */
+    private CompletionStage<Survey> survey() {
+        CompletionStage<List<Survey.Report>> all =
+                CompletableFuture.completedFuture(new ArrayList<>());
+        for (Member member : cluster.members()) {
+            all =
+                    all.thenCombine(
+                            ask(member),
+                            (reports, report) -> {
+                                reports.add(report);
+                                return reports;
+                            });
+        }
+        return all.thenApply(Survey::new);
+    }
+
+    private CompletionStage<Survey.Report> ask(Member member) {
+        if (member.getID() == cluster.self()) {
+            return CompletableFuture.completedFuture(new Survey.Report(member, report().build()));
+        }
+        return requests.progress(member.getID())
+                .handle((progress, failure) -> new Survey.Report(member, progress));
+    }
+}
