@@ -11,7 +11,7 @@ import {boundsOf, contains, cover} from './ranges.js';
 const PAUSE_MAX_MILLIS = 10_000;
 
 /** Reasons that another try does not change. */
-const FINAL = ['COMPACTED', 'PERMISSION_DENIED', 'INVALID_ARGUMENT'];
+const FINAL = ['COMPACTED', 'PERMISSION_DENIED', 'INVALID_ARGUMENT', 'LEARNER'];
 
 /** @type {Set<{bounds: object[], next: number, prevKv: boolean, values: boolean, onChange: Function, onEnd?: Function}>} */
 const watchers = new Set();
