@@ -10,14 +10,25 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.cluster.Tool;
 import io.metastore.tests.junit.OnCluster;
-import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
-import java.net.Socket;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
 
 /** Members that let only those in who have a certificate of the cluster's authority. */
@@ -26,6 +37,9 @@ final class PeerTlsIT {
     private static final Duration WRITE_MAX = Duration.ofSeconds(60);
     private static final Duration ATTEMPT = Duration.ofSeconds(2);
 
+    /** After 5 s, a member closes every connection that has not said who it is. */
+    private static final int CLOSE_MILLIS_MAX = 4000;
+
     private final Launcher launcher;
 
     PeerTlsIT(Launcher launcher) {
@@ -33,8 +47,7 @@ final class PeerTlsIT {
     }
 
     /** Certificates as people make them, in a minute. */
-    private String[] flags() {
-        Path directory = launcher.newDirectory();
+    private static String[] flags(Path directory) {
         String place = directory.toString();
         Tool.METASTORE.run(List.of("cert", "ca", "--dir", place));
         Tool.METASTORE.run(
@@ -55,8 +68,9 @@ final class PeerTlsIT {
     }
 
     @Test
-    void members_with_certificates_form_a_cluster_and_find_each_other_again() throws IOException {
-        Cluster cluster = launcher.start(flags());
+    void members_with_certificates_form_a_cluster_and_find_each_other_again() throws Exception {
+        Path certificates = launcher.newDirectory();
+        Cluster cluster = launcher.start(flags(certificates));
         cluster.members().forEach(member -> awaitWrite(member, "first"));
 
         Member restarted = cluster.followers().get(0);
@@ -65,20 +79,51 @@ final class PeerTlsIT {
         restarted.awaitReady();
         cluster.members().forEach(member -> awaitWrite(member, "second"));
 
-        assertThat(answerWithoutTls(restarted)).isNegative();
+        var presented = new PresentedCertificates();
+        assertThat(isTurnedAway(restarted, presented)).as("without a certificate").isTrue();
+        try (InputStream file = Files.newInputStream(certificates.resolve("member.crt"))) {
+            assertThat(presented.chain)
+                    .as("the certificates at the peer URL")
+                    .contains(CertificateFactory.getInstance("X.509").generateCertificate(file));
+        }
     }
 
-    /** The first byte that a member answers with; negative if it hangs up. */
-    private static int answerWithoutTls(Member member) throws IOException {
+    /** Whether a member hangs up on a client that uses TLS and has no certificate. */
+    private static boolean isTurnedAway(Member member, TrustManager trust) throws Exception {
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(new KeyManager[0], new TrustManager[] {trust}, null);
         int port = URI.create(member.peerUrl()).getPort();
-        try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.getOutputStream().write(new byte[64]);
-            int first = socket.getInputStream().read();
-            // TLS ends a connection with an alert, which is 21.
-            return first == 21 ? -1 : first;
-        } catch (SocketException e) {
-            // It may also reset the connection.
-            return -1;
+        try (var socket =
+                (SSLSocket)
+                        tls.getSocketFactory()
+                                .createSocket(InetAddress.getLoopbackAddress(), port)) {
+            socket.startHandshake();
+            socket.setSoTimeout(CLOSE_MILLIS_MAX);
+            return socket.getInputStream().read() < 0;
+        } catch (SocketTimeoutException stillOpen) {
+            return false;
+        } catch (SSLException | SocketException alertOrReset) {
+            return true;
+        }
+    }
+
+    /** Accepts any server, and keeps its certificates. */
+    private static final class PresentedCertificates implements X509TrustManager {
+        private final List<Certificate> chain = new ArrayList<>();
+
+        @Override
+        public void checkServerTrusted(X509Certificate[] certificates, String type) {
+            chain.addAll(List.of(certificates));
+        }
+
+        @Override
+        public void checkClientTrusted(X509Certificate[] certificates, String type) {
+            throw new UnsupportedOperationException("this is a client");
+        }
+
+        @Override
+        public X509Certificate[] getAcceptedIssuers() {
+            return new X509Certificate[0];
         }
     }
 }

@@ -61,6 +61,12 @@ final class RemoteMembersTest {
 
     @Test
     void without_a_leader_nobody_is_asked() {
+        consensus.memberCalls =
+                (member, request) -> {
+                    asked.add(member);
+                    return CompletableFuture.completedFuture(new byte[0]);
+                };
+
         assertFailure(remote.moveLeader(9, CALLER), EtcdError.NO_LEADER);
         assertThat(asked).isEmpty();
     }

@@ -39,6 +39,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class StrangersTest {
     private static final long ABSURD = Long.MAX_VALUE - 1;
 
+    /** After 5 s, a member closes every connection that has not said who it is. */
+    private static final int CLOSE_MILLIS_MAX = 4000;
+
     @TempDir Path directory;
     private TestGroup group;
     private TestMember member;
@@ -169,6 +172,7 @@ final class StrangersTest {
     void garbage_closes_its_connection_alone() throws IOException {
         try (var socket =
                 new Socket(InetAddress.getLoopbackAddress(), member.config().listenPort())) {
+            socket.setSoTimeout(CLOSE_MILLIS_MAX);
             ByteBuffer lengths = ByteBuffer.allocate(33);
             lengths.put((byte) 1).putInt(Integer.MAX_VALUE).putInt(Integer.MAX_VALUE);
             socket.getOutputStream().write(lengths.array());
