@@ -32,6 +32,7 @@ final class RootCommand implements Callable<Integer> {
               member       Lists, adds, promotes, updates and removes members of a cluster.
               alarm, defrag, move-leader
                            Maintain a cluster.
+              upgrade      Shows and finishes an upgrade of MetaStore.
               snapshot     Backs up a cluster and creates a new cluster from a backup.
               check        Checks the data directory of a stopped member for corruption.
               cert         Creates certificates.

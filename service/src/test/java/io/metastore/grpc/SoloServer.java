@@ -19,11 +19,17 @@ import java.util.List;
 public final class SoloServer implements AutoCloseable {
     private static final int MESSAGE_BYTES_MAX = 4 << 20;
 
-    private final SoloMember member = new SoloMember();
+    private final SoloMember member;
     private final Vertx vertx = Vertx.vertx();
     private final HttpServer server;
 
     public SoloServer() throws Exception {
+        this(new SoloMember());
+    }
+
+    /** Closes the member when it is closed. */
+    public SoloServer(SoloMember member) {
+        this.member = member;
         var services =
                 new GrpcServices(services(member.node()), List.of(credentials(member.node())));
         Router router = Router.router(vertx);
@@ -40,6 +46,9 @@ public final class SoloServer implements AutoCloseable {
         Calls calls = new Calls(parts.callers());
         return List.of(
                 new KvGrpcService(calls, parts.kv(), parts.compactions()),
+                new AdminGrpcService(calls, parts.upgrades()),
+                new AuthGrpcService(
+                        calls, node.authentication().service(), node.authentication().signIn()),
                 new LeaseGrpcService(calls, parts.leases()),
                 new WatchGrpcService(calls, node.watches()),
                 new LockGrpcService(calls, parts.locks()),

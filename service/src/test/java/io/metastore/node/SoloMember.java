@@ -5,6 +5,7 @@ import io.metastore.engine.SnapshotFileFormat;
 import io.metastore.engine.SnapshotFormats;
 import io.metastore.engine.StateStorage;
 import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.log.AuditLog;
 import io.metastore.log.LogLine;
 import io.metastore.member.Identity;
 import io.metastore.node.admission.RequestLimits;
@@ -50,23 +51,27 @@ public final class SoloMember implements AutoCloseable {
     private final SoloConsensus consensus = new SoloConsensus();
 
     public SoloMember() throws Exception {
-        this(false);
+        this(AuditLog.OFF);
+    }
+
+    public SoloMember(AuditLog auditLog) throws Exception {
+        this(false, auditLog);
         regainMajority();
     }
 
     /** A member that has started, but knows no leader before {@link #regainMajority}. */
     public static SoloMember withoutMajority() {
-        return new SoloMember(false);
+        return new SoloMember(false, AuditLog.OFF);
     }
 
     /** A member that the member list has as a learner. Its log works all the same. */
     public static SoloMember learner() throws Exception {
-        var member = new SoloMember(true);
+        var member = new SoloMember(true, AuditLog.OFF);
         member.regainMajority();
         return member;
     }
 
-    private SoloMember(boolean learner) {
+    private SoloMember(boolean learner, AuditLog auditLog) {
         var engine = new MemoryEngine();
         var storage =
                 new StateStorage(
@@ -82,7 +87,7 @@ public final class SoloMember implements AutoCloseable {
                         NodeEnvironment.ofThisMachine(
                                 256,
                                 new NodeDurations(n -> {}, n -> {}, n -> {}, n -> {}, n -> {}),
-                                new Events()));
+                                new Events(auditLog)));
         node.start();
     }
 
@@ -141,7 +146,7 @@ public final class SoloMember implements AutoCloseable {
         node.close();
     }
 
-    private static final class Events implements NodeEvents {
+    private record Events(AuditLog auditLog) implements NodeEvents {
         @Override
         public void failed(Throwable cause) {
             throw new AssertionError("the member failed", cause);

@@ -18,6 +18,7 @@ import io.metastore.cli.etcdctl.cluster.EndpointCommands;
 import io.metastore.cli.etcdctl.cluster.MemberCommands;
 import io.metastore.cli.etcdctl.cluster.MoveLeaderCommand;
 import io.metastore.cli.etcdctl.cluster.SnapshotCommand;
+import io.metastore.cli.etcdctl.cluster.UpgradeCommands;
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.context.ContextCommands;
@@ -72,7 +73,8 @@ final class CommandTable {
                     "edit",
                     "export",
                     "import",
-                    "context");
+                    "context",
+                    UpgradeCommands.NAME);
 
     private CommandTable() {}
 
@@ -117,6 +119,7 @@ final class CommandTable {
             case "export" -> FileCommands.exportKeys();
             case "import" -> FileCommands.importKeys();
             case "context" -> ContextCommands.command();
+            case UpgradeCommands.NAME -> UpgradeCommands.command();
             default -> throw new IllegalArgumentException(name);
         };
     }

@@ -162,7 +162,8 @@ public final class Etcdctl {
     }
 
     private Optional<Command> find(String name) {
-        return match(names(), name).map(this::create);
+        // In etcdctl, "u" is short for "user".
+        return match(names(), name.equals("u") ? "user" : name).map(this::create);
     }
 
     private static Optional<Command> below(Command group, String name) {

@@ -55,11 +55,10 @@ final class HelpText {
 
             Commands:
             %s"""
-                    .formatted(
-                            command.usage().summary(), program, path, table(command.subcommands()));
+                    .formatted(description(command), program, path, table(command.subcommands()));
         }
         String arguments = command.usage().arguments();
-        var text = new StringBuilder(command.usage().summary()).append("\n\nUsage: ");
+        var text = new StringBuilder(description(command)).append("\n\nUsage: ");
         text.append(program).append(' ').append(path);
         text.append(arguments.isEmpty() ? "" : " " + arguments).append(" [flags]\n");
         if (!command.usage().examples().isEmpty()) {
@@ -75,6 +74,10 @@ final class HelpText {
                 .append(program)
                 .append(" options for the flags of all commands.\n")
                 .toString();
+    }
+
+    private static String description(Command command) {
+        return (command.usage().summary() + "\n\n" + command.usage().details()).strip();
     }
 
     String globalFlags() {

@@ -20,9 +20,10 @@ public record Command(
      *
      * @param arguments the words after the name, such as {@code <key> [range_end]}
      * @param summary one sentence
+     * @param details lines that only the help of this command has; may be empty
      * @param examples complete command lines without the name of the program; may be empty
      */
-    public record Usage(String arguments, String summary, List<String> examples) {}
+    public record Usage(String arguments, String summary, String details, List<String> examples) {}
 
     /** What a command does. */
     @FunctionalInterface
@@ -39,14 +40,14 @@ public record Command(
     /** A command without flags and examples. */
     public static Command of(String name, String arguments, String summary, Action action) {
         return new Command(
-                name, new Usage(arguments, summary, List.of()), List.of(), action, List.of());
+                name, new Usage(arguments, summary, "", List.of()), List.of(), action, List.of());
     }
 
     /** A command that only has subcommands. */
     public static Command group(String name, String summary, Command... subcommands) {
         return new Command(
                 name,
-                new Usage("", summary, List.of()),
+                new Usage("", summary, "", List.of()),
                 List.of(),
                 call -> {
                     throw new IllegalStateException(name + " is a group");
@@ -60,7 +61,15 @@ public record Command(
 
     /** The same command with examples for its help. */
     public Command examples(String... lines) {
-        var shown = new Usage(usage.arguments(), usage.summary(), Arrays.asList(lines));
+        var shown =
+                new Usage(
+                        usage.arguments(), usage.summary(), usage.details(), Arrays.asList(lines));
+        return new Command(name, shown, flags, action, subcommands);
+    }
+
+    /** The same command with more than the summary in its help. */
+    public Command explained(String details) {
+        var shown = new Usage(usage.arguments(), usage.summary(), details, usage.examples());
         return new Command(name, shown, flags, action, subcommands);
     }
 

@@ -57,6 +57,13 @@ public final class Output {
         return format.equals("table");
     }
 
+    /** For a command that must not fail for its format after it has changed something. */
+    public void requireOneOf(String... formats) {
+        if (!List.of(formats).contains(format)) {
+            throw Answer.unsupported(format);
+        }
+    }
+
     public void print(Answer answer) {
         switch (format) {
             case "fields" -> lines(answer::fields);
