@@ -2,13 +2,22 @@ package io.metastore.cli;
 
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.level.Level;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Prints the versions of MetaStore and of the corresponding etcd release. */
 @Command(name = "version")
 final class VersionCommand implements Callable<Integer> {
     private final Console console;
+
+    @Option(
+            names = "--require-level",
+            paramLabel = "LEVEL",
+            description = "Fail if this program cannot run in a cluster of this level.")
+    private int requiredLevel;
 
     VersionCommand(Console console) {
         this.console = console;
@@ -16,6 +25,11 @@ final class VersionCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (requiredLevel > Level.HIGHEST.number()) {
+            throw new ToolFailure(
+                    "this program cannot run at level %d; its highest level is %d"
+                            .formatted(requiredLevel, Level.HIGHEST.number()));
+        }
         console.print(Version.text());
         return ExitCode.OK;
     }

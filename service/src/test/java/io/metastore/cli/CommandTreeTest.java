@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
+import io.metastore.level.Level;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
@@ -54,6 +55,15 @@ class CommandTreeTest {
     void help_shows_the_commands_and_how_to_start(String argument) {
         assertThat(argument.isEmpty() ? run() : run(argument)).isZero();
         assertThat(out.toString()).contains("Commands:", "  server ", "  version ", "--cluster");
+    }
+
+    @Test
+    void the_version_fails_for_a_level_above_that_of_the_program() {
+        int highest = Level.HIGHEST.number();
+
+        assertThat(run("version", "--require-level=" + highest)).isZero();
+        assertThat(run("version", "--require-level=" + (highest + 1))).isEqualTo(1);
+        assertThat(err.toString()).contains("its highest level is " + highest);
     }
 
     @Test
