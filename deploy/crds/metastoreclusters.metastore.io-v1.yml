@@ -30,6 +30,10 @@ spec:
       name: "Leader"
       priority: 0
       type: "string"
+    - jsonPath: ".status.level"
+      name: "Level"
+      priority: 1
+      type: "integer"
     - jsonPath: ".status.readyReplicas"
       name: "Healthy"
       priority: 0
@@ -974,6 +978,20 @@ spec:
                 - "OnDelete"
                 - "OneByOne"
                 type: "string"
+              upgrade:
+                description: "How upgrades are finished."
+                properties:
+                  finish:
+                    default: "Manual"
+                    description: "When the operator raises the level after all members\
+                      \ run a newer program: never (Manual), AfterOneDay or Immediately.\
+                      \ Members cannot go back to the older program afterwards."
+                    enum:
+                    - "AfterOneDay"
+                    - "Immediately"
+                    - "Manual"
+                    type: "string"
+                type: "object"
               version:
                 description: "Tag of the operator's default image."
                 pattern: "^[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}$"
@@ -1026,6 +1044,10 @@ spec:
                       type: "string"
                   type: "object"
                 type: "array"
+              image:
+                description: "Image for the members. Differs from the specification\
+                  \ while that is not accepted."
+                type: "string"
               lastBackup:
                 description: "Latest complete backup."
                 properties:
@@ -1045,6 +1067,9 @@ spec:
               leader:
                 description: "Name of the leader."
                 type: "string"
+              level:
+                description: "Level of the cluster. Programs below it cannot be members."
+                type: "integer"
               members:
                 items:
                   properties:
@@ -1083,6 +1108,13 @@ spec:
                 type: "string"
               step:
                 description: "What the operator is doing or waiting for."
+                type: "string"
+              targetLevel:
+                description: "Level that finishing the upgrade would reach."
+                type: "integer"
+              upgradedSince:
+                description: "When all members were first healthy with the program\
+                  \ of the unfinished upgrade."
                 type: "string"
               version:
                 description: "Oldest version among the members."

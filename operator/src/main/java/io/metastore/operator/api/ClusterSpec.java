@@ -82,6 +82,7 @@ public record ClusterSpec(
                                 + " template changes, the leader last. OnDelete waits"
                                 + " until you delete the pods.")
                 @Nullable UpdateStrategy updateStrategy,
+        @JsonPropertyDescription("How upgrades are finished.") @Nullable UpgradeSpec upgrade,
         @Default("true")
                 @JsonPropertyDescription(
                         "Whether to create a network policy that allows only"
@@ -118,6 +119,12 @@ public record ClusterSpec(
 
     public boolean rollsOneByOne() {
         return updateStrategy != UpdateStrategy.OnDelete;
+    }
+
+    public UpgradeFinish finishOrDefault() {
+        return upgrade == null || upgrade.finish() == null
+                ? UpgradeFinish.Manual
+                : upgrade.finish();
     }
 
     public boolean hasNetworkPolicy() {

@@ -19,6 +19,16 @@ public record ClusterStatus(
                 @Nullable String selector,
         @JsonPropertyDescription("ID of the cluster in hexadecimal.") @Nullable String clusterId,
         @JsonPropertyDescription("Oldest version among the members.") @Nullable String version,
+        @JsonPropertyDescription(
+                        "Image for the members. Differs from the specification while that is not accepted.")
+                @Nullable String image,
+        @JsonPropertyDescription("Level of the cluster. Programs below it cannot be members.")
+                @Nullable Integer level,
+        @JsonPropertyDescription("Level that finishing the upgrade would reach.")
+                @Nullable Integer targetLevel,
+        @JsonPropertyDescription(
+                        "When all members were first healthy with the program of the unfinished upgrade.")
+                @Nullable String upgradedSince,
         @JsonPropertyDescription("Name of the leader.") @Nullable String leader,
         @JsonPropertyDescription("What the operator is doing or waiting for.")
                 @Nullable String step,

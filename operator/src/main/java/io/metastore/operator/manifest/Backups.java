@@ -2,9 +2,6 @@ package io.metastore.operator.manifest;
 
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
-import io.fabric8.kubernetes.api.model.Quantity;
-import io.fabric8.kubernetes.api.model.ResourceRequirements;
-import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.metastore.operator.api.BackupSchedule;
 import io.metastore.operator.api.BackupSpec;
@@ -25,8 +22,6 @@ public final class Backups {
     private static final long JOB_SECONDS_MAX = 6 * 3600;
 
     private static final int UID_DIGITS = 8;
-
-    private static final Quantity MEMORY = new Quantity("256Mi");
 
     private Backups() {}
 
@@ -87,7 +82,7 @@ public final class Backups {
                                                 names.tls() ? TlsSecrets.toolFlags() : List.of(),
                                                 access.options())),
                                 access.variables(),
-                                resources(),
+                                ToolJobs.smallResources(),
                                 names.tls()
                                         ? BackupAccess.joined(access.mounts(), List.of(certificate))
                                         : access.mounts()),
@@ -102,15 +97,6 @@ public final class Backups {
                 .withNamespace(backup.getMetadata().getNamespace())
                 .withLabels(ToolJobs.labels(cluster, COMPONENT))
                 .withOwnerReferences(Owner.reference(backup))
-                .build();
-    }
-
-    /** Backups are streamed, so the size of the data does not matter. */
-    private static ResourceRequirements resources() {
-        return new ResourceRequirementsBuilder()
-                .addToRequests("cpu", new Quantity("100m"))
-                .addToRequests("memory", MEMORY)
-                .addToLimits("memory", MEMORY)
                 .build();
     }
 }

@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
@@ -43,6 +44,15 @@ public final class MemberPods {
         return templateId(bare(cluster, images));
     }
 
+    /** The image of the member in a pod, which may have other containers too. */
+    public static String image(PodSpec pod) {
+        return pod.getContainers().stream()
+                .filter(container -> MemberContainer.NAME.equals(container.getName()))
+                .findFirst()
+                .orElse(pod.getContainers().get(0))
+                .getImage();
+    }
+
     static PodTemplateSpec template(MetaStoreCluster cluster, Images images) {
         PodTemplateSpec template = bare(cluster, images);
         Map<String, String> annotations = new TreeMap<>(template.getMetadata().getAnnotations());
@@ -51,7 +61,7 @@ public final class MemberPods {
         return template;
     }
 
-    private static String templateId(PodTemplateSpec template) {
+    static String templateId(PodTemplateSpec template) {
         try {
             byte[] digest =
                     MessageDigest.getInstance("SHA-256")

@@ -109,6 +109,10 @@ public record Names(String namespace, String cluster, boolean tls) {
         return cluster + "-restore";
     }
 
+    String imageJob(String digest) {
+        return cluster + "-image-" + digest;
+    }
+
     public String pod(int ordinal) {
         return cluster + "-" + ordinal;
     }

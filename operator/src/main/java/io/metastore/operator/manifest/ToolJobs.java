@@ -7,7 +7,9 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class ToolJobs {
     /** The tools write atomically, so retries are safe. */
     private static final int TRIES_AGAIN_MAX = 2;
+
+    private static final Quantity MEMORY = new Quantity("256Mi");
 
     private ToolJobs() {}
 
@@ -58,6 +62,15 @@ final class ToolJobs {
         Map<String, String> labels = new TreeMap<>(Names.of(cluster).labels());
         labels.put(Names.COMPONENT_LABEL, component);
         return labels;
+    }
+
+    /** For tools that hold no data in memory. Backups are streamed. */
+    static ResourceRequirements smallResources() {
+        return new ResourceRequirementsBuilder()
+                .addToRequests("cpu", new Quantity("100m"))
+                .addToRequests("memory", MEMORY)
+                .addToLimits("memory", MEMORY)
+                .build();
     }
 
     static Job job(

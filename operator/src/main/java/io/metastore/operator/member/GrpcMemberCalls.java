@@ -1,8 +1,13 @@
 package io.metastore.operator.member;
 
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.FinishUpgradeRequest;
+import io.metastore.api.admin.VersionRequest;
+import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.AuthGrpc;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
@@ -33,19 +38,25 @@ public final class GrpcMemberCalls implements MemberCalls {
      */
     private static final long CHANGE_MILLIS_MAX = 10_000;
 
+    /** Only the text tells this rejection from a connection that has failed. */
+    private static final String RECOVERING = "waits for a majority";
+
     @Override
-    public Optional<MemberReport> report(MemberAddress address) {
-        return question(
-                address,
-                channel ->
-                        report(
-                                MaintenanceGrpc.newBlockingStub(channel)
-                                        .withDeadlineAfter(
-                                                QUESTION_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                                        .status(StatusRequest.getDefaultInstance())));
+    public MemberResponse report(MemberAddress address) {
+        try {
+            return new MemberResponse(Optional.of(at(address, GrpcMemberCalls::report)), false);
+        } catch (StatusRuntimeException e) {
+            return new MemberResponse(
+                    Optional.empty(),
+                    String.valueOf(e.getStatus().getDescription()).contains(RECOVERING));
+        }
     }
 
-    private static MemberReport report(StatusResponse status) {
+    private static MemberReport report(ManagedChannel channel) {
+        StatusResponse status =
+                MaintenanceGrpc.newBlockingStub(channel)
+                        .withDeadlineAfter(QUESTION_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                        .status(StatusRequest.getDefaultInstance());
         return new MemberReport(
                 status.getHeader().getClusterId(),
                 status.getHeader().getMemberId(),
@@ -53,7 +64,23 @@ public final class GrpcMemberCalls implements MemberCalls {
                 status.getIsLearner(),
                 status.getRaftAppliedIndex(),
                 status.getDbSize(),
-                status.getVersion());
+                status.getVersion(),
+                levels(channel));
+    }
+
+    private static Optional<MemberLevels> levels(ManagedChannel channel) {
+        try {
+            VersionResponse version =
+                    admin(channel, QUESTION_MILLIS_MAX)
+                            .version(VersionRequest.getDefaultInstance());
+            return Optional.of(
+                    new MemberLevels(version.getLevel(), version.getProgram().getHighestLevel()));
+        } catch (StatusRuntimeException e) {
+            // Programs of level 0 do not have this service.
+            return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+                    ? Optional.of(new MemberLevels(0, 0))
+                    : Optional.empty();
+        }
     }
 
     @Override
@@ -116,6 +143,16 @@ public final class GrpcMemberCalls implements MemberCalls {
     }
 
     @Override
+    public void finishUpgrade(MemberAddress address) {
+        change(
+                "FinishUpgrade",
+                address,
+                channel ->
+                        admin(channel, CHANGE_MILLIS_MAX)
+                                .finishUpgrade(FinishUpgradeRequest.getDefaultInstance()));
+    }
+
+    @Override
     public void secure(MemberAddress address, AuthSpec auth) {
         change(
                 "Auth",
@@ -124,6 +161,10 @@ public final class GrpcMemberCalls implements MemberCalls {
                     AccessSync.run(AuthGrpc.newBlockingStub(channel), auth);
                     return channel;
                 });
+    }
+
+    private static AdminGrpc.AdminBlockingStub admin(ManagedChannel channel, long millis) {
+        return AdminGrpc.newBlockingStub(channel).withDeadlineAfter(millis, TimeUnit.MILLISECONDS);
     }
 
     private static ClusterGrpc.ClusterBlockingStub cluster(ManagedChannel channel, long millis) {

@@ -6,8 +6,8 @@ import java.util.Optional;
 
 /** The calls that the operator makes to members. */
 public interface MemberCalls {
-    /** The status of a member; empty if it does not answer in time. */
-    Optional<MemberReport> report(MemberAddress address);
+    /** Asks a member for its status. */
+    MemberResponse report(MemberAddress address);
 
     /** The linearizable member list; empty if the member cannot read it. */
     Optional<List<MemberEntry>> members(MemberAddress address);
@@ -32,6 +32,13 @@ public interface MemberCalls {
      * @throws MemberCallException if the call was rejected or not answered
      */
     void moveLeader(MemberAddress address, long targetId);
+
+    /**
+     * Raises the level of the cluster to that of its newest program.
+     *
+     * @throws MemberCallException if the call was rejected or not answered
+     */
+    void finishUpgrade(MemberAddress address);
 
     /**
      * Makes the users and roles of the cluster as specified, and turns authentication on.

@@ -1,9 +1,12 @@
 package io.metastore.operator.member;
 
+import java.util.Optional;
+
 /**
  * The status that a member reports.
  *
  * @param leaderId 0 if there is none
+ * @param levels empty if it does not tell them, as a learner does
  */
 public record MemberReport(
         long clusterId,
@@ -12,4 +15,5 @@ public record MemberReport(
         boolean learner,
         long appliedIndex,
         long stateBytes,
-        String version) {}
+        String version,
+        Optional<MemberLevels> levels) {}

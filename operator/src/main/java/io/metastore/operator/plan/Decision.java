@@ -32,6 +32,8 @@ public sealed interface Decision {
         Restarting,
         QuorumAtRisk,
         VolumeInTheWay,
-        UpdatePending
+        UpdatePending,
+        CheckingImage,
+        ImageRejected
     }
 }

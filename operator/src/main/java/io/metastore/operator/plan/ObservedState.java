@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 public record ObservedState(
         DesiredState desired,
         Restore restore,
+        Upgrade upgrade,
         Optional<Fleet> fleet,
         Optional<JoinList> joinList,
         List<Pod> pods,

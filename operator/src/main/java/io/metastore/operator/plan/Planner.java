@@ -36,9 +36,11 @@ public final class Planner {
                     Repair::memberDown,
                     Grow::vacancy,
                     Roll::outdatedPod,
-                    // Last, because a storage class that refuses to expand must not block other
-                    // steps.
-                    Grow::volumeSize);
+                    Upgrade::finish,
+                    // The last step, because a storage class that refuses to expand must not
+                    // block others.
+                    Grow::volumeSize,
+                    Upgrade::heldImage);
 
     private Planner() {}
 

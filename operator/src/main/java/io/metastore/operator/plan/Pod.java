@@ -8,6 +8,7 @@ import java.util.Optional;
  * @param uid distinguishes it from earlier and later pods with the same name
  * @param outdated whether it was created before the last change of the join list
  * @param failed whether it keeps crashing
+ * @param recovering whether its member runs, but waits for a majority and tells no status
  */
 public record Pod(
         int ordinal,
@@ -17,9 +18,10 @@ public record Pod(
         boolean terminating,
         boolean outdated,
         boolean failed,
+        boolean recovering,
         Optional<Answer> answer) {
 
-    /** Whether the pod is down: not ready and without a response to the operator. */
+    /** Whether the pod serves nobody: it is not ready and tells the operator no status. */
     boolean isDown() {
         return !ready && answer.isEmpty();
     }

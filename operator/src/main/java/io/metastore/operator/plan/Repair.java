@@ -32,10 +32,13 @@ final class Repair {
                                                         .formatted(member.id())));
     }
 
+    /**
+     * A member that waits for a majority has started with data, whatever its volume's mark says.
+     */
     private static boolean hasLostVolume(ObservedState state, Member member) {
         boolean down =
                 state.pod(member.ordinal())
-                        .filter(pod -> !pod.terminating() && pod.isDown())
+                        .filter(pod -> !pod.terminating() && pod.isDown() && !pod.recovering())
                         .isPresent();
         boolean another =
                 state.volume(member.ordinal())

@@ -5,6 +5,7 @@ import io.metastore.operator.plan.Decision.Blocked;
 import io.metastore.operator.plan.Decision.Reason;
 import io.metastore.operator.plan.Decision.Wait;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -129,17 +130,25 @@ final class Start {
     }
 
     private static Decision quorumLost(ObservedState state) {
-        String silent =
-                state.pods().stream()
-                        .filter(pod -> pod.answer().isEmpty())
-                        .map(pod -> String.valueOf(pod.ordinal()))
-                        .collect(Collectors.joining(", "));
+        String silent = ordinals(state, pod -> pod.answer().isEmpty() && !pod.recovering());
+        String waiting = ordinals(state, Pod::recovering);
         return new Wait(
                 Reason.QuorumLost,
-                ("no majority of the members responds; unresponsive"
+                ("the members have no majority; %sunresponsive"
                                 + " pods: %s. Restore them with their volumes. If the"
                                 + " volumes are lost, create a new cluster from a backup"
                                 + " with spec.restore")
-                        .formatted(silent.isEmpty() ? "none" : silent));
+                        .formatted(
+                                waiting.isEmpty()
+                                        ? ""
+                                        : "pods that run and wait for it: " + waiting + "; ",
+                                silent.isEmpty() ? "none" : silent));
+    }
+
+    private static String ordinals(ObservedState state, Predicate<Pod> which) {
+        return state.pods().stream()
+                .filter(which)
+                .map(pod -> String.valueOf(pod.ordinal()))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -38,4 +38,7 @@ public sealed interface Step {
     record MoveLeader(Member from, Member to) implements Step {}
 
     record RemoveMember(Member member) implements Step {}
+
+    /** Raises the level of the cluster. Members cannot go back to older programs afterwards. */
+    record FinishUpgrade() implements Step {}
 }

@@ -68,7 +68,9 @@ public class BackupJobs {
                     null,
                     "there is no cluster " + backup.getSpec().clusterName());
         }
-        client.resource(Backups.job(backup, cluster, images)).create();
+        // The specified image may have been rejected.
+        String image = cluster.getStatus() == null ? null : cluster.getStatus().image();
+        client.resource(Backups.job(backup, cluster, images.pinnedTo(image))).create();
         return status(backup, BackupPhase.Running, null, null);
     }
 

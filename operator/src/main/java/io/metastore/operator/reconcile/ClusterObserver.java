@@ -9,22 +9,29 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.metastore.operator.api.ClusterSpec;
+import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.Images;
-import io.metastore.operator.manifest.MemberPods;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberEntry;
 import io.metastore.operator.member.MemberReport;
+import io.metastore.operator.member.MemberResponse;
 import io.metastore.operator.plan.DesiredState;
 import io.metastore.operator.plan.Fleet;
+import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.plan.Restore;
 import io.metastore.operator.plan.Restore.Stage;
+import io.metastore.operator.plan.Upgrade;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
@@ -36,18 +43,21 @@ public class ClusterObserver {
     private final KubernetesClient client;
     private final MemberConnections connections;
     private final PodReports podReports;
-    private final Images images;
+    private final ImageGate imageGate;
+    private final Clock clock;
     private final JobTroubles troubles;
 
     ClusterObserver(
             KubernetesClient client,
             MemberConnections connections,
             PodReports podReports,
-            Images images) {
+            Images images,
+            Clock clock) {
         this.client = client;
         this.connections = connections;
         this.podReports = podReports;
-        this.images = images;
+        this.imageGate = new ImageGate(client, images);
+        this.clock = clock;
         this.troubles = new JobTroubles(client);
     }
 
@@ -58,18 +68,82 @@ public class ClusterObserver {
         pods.forEach(
                 (ordinal, pod) -> PodReports.target(pod).ifPresent(t -> targets.put(ordinal, t)));
         Map<Integer, MemberAddress> addresses = connections.to(cluster, targets);
-        Map<Integer, MemberReport> reports = podReports.ask(addresses);
-        Optional<List<MemberEntry>> entries = podReports.members(addresses, reports);
-        return new Observation(
-                names, state(cluster, names, pods, reports, entries), addresses, reports, entries);
+        Map<Integer, MemberResponse> responses = podReports.ask(addresses);
+        Map<Integer, MemberReport> reports = new TreeMap<>();
+        responses.forEach(
+                (ordinal, response) -> response.report().ifPresent(r -> reports.put(ordinal, r)));
+        var seen =
+                new Seen(
+                        pods,
+                        responses,
+                        reports,
+                        podReports.members(addresses, reports),
+                        statefulSet(names));
+        Optional<ClusterStatus> before = Optional.ofNullable(cluster.getStatus());
+        int level = Levels.level(before, reports.values()).orElse(0);
+        ImageChoice image =
+                imageGate.choose(
+                        cluster,
+                        level,
+                        seen.set().map(set -> set.getSpec().getTemplate()),
+                        seen.capableOf(level));
+        Instant now = clock.instant();
+        boolean complete = seen.isComplete(names, image.template());
+        Optional<Levels> levels = Levels.of(before, reports.values(), image.image(), complete, now);
+        OptionalInt due =
+                levels.filter(known -> complete)
+                        .map(known -> known.due(cluster.getSpec().finishOrDefault(), now))
+                        .orElse(OptionalInt.empty());
+        ObservedState state =
+                state(cluster, seen, image.template(), new Upgrade(image.verdict(), due));
+        return new Observation(names, state, addresses, reports, seen.entries(), image, levels);
+    }
+
+    /** The pods and what their members have said, by ordinal. */
+    private record Seen(
+            Map<Integer, Pod> pods,
+            Map<Integer, MemberResponse> responses,
+            Map<Integer, MemberReport> reports,
+            Optional<List<MemberEntry>> entries,
+            Optional<StatefulSet> set) {
+        List<Pod> capableOf(int level) {
+            return reports.entrySet().stream()
+                    .filter(
+                            report ->
+                                    report.getValue()
+                                            .levels()
+                                            .filter(levels -> levels.highest() >= level)
+                                            .isPresent())
+                    .map(report -> pods.get(report.getKey()))
+                    .toList();
+        }
+
+        /** Members outside the pods are left to the cluster, which asks them before it finishes. */
+        boolean isComplete(Names names, String template) {
+            return entries.isPresent()
+                    && entries.get().stream()
+                            .map(entry -> Observations.member(entry, names))
+                            .filter(member -> member.ordinal() != Member.FOREIGN)
+                            .allMatch(member -> isUpToDate(member, template));
+        }
+
+        private boolean isUpToDate(Member member, String template) {
+            MemberReport report = reports.get(member.ordinal());
+            return report != null
+                    && report.memberId() == member.id()
+                    && report.leaderId() != 0
+                    && report.levels().isPresent()
+                    && Observations.template(
+                                    Objects.requireNonNull(pods.get(member.ordinal()))
+                                            .getMetadata())
+                            .equals(template);
+        }
     }
 
     private ObservedState state(
-            MetaStoreCluster cluster,
-            Names names,
-            Map<Integer, Pod> pods,
-            Map<Integer, MemberReport> reports,
-            Optional<List<MemberEntry>> entries) {
+            MetaStoreCluster cluster, Seen seen, String template, Upgrade upgrade) {
+        Names names = Names.of(cluster);
+        Map<Integer, Pod> pods = seen.pods();
         Optional<ConfigMap> joinList =
                 Optional.ofNullable(
                         client.configMaps()
@@ -81,9 +155,10 @@ public class ClusterObserver {
                                 new Quantity(cluster.getSpec().storageOrDefault().sizeOrDefault()))
                         .longValue();
         return new ObservedState(
-                desired(cluster),
+                desired(cluster, template),
                 restore(cluster, names),
-                fleet(names),
+                upgrade,
+                seen.set().map(ClusterObserver::fleet),
                 joinList.map(Observations::joinList),
                 pods.entrySet().stream()
                         .map(
@@ -92,7 +167,8 @@ public class ClusterObserver {
                                                 pod.getKey(),
                                                 pod.getValue(),
                                                 joinList,
-                                                Optional.ofNullable(reports.get(pod.getKey()))))
+                                                Optional.ofNullable(
+                                                        seen.responses().get(pod.getKey()))))
                         .toList(),
                 volumes(names).entrySet().stream()
                         .map(
@@ -103,15 +179,16 @@ public class ClusterObserver {
                                                 bytes,
                                                 Optional.ofNullable(pods.get(claim.getKey()))))
                         .toList(),
-                entries.map(all -> all.stream().map(e -> Observations.member(e, names)).toList()),
+                seen.entries()
+                        .map(all -> all.stream().map(e -> Observations.member(e, names)).toList()),
                 names::peerUrl);
     }
 
-    private DesiredState desired(MetaStoreCluster cluster) {
+    private static DesiredState desired(MetaStoreCluster cluster, String template) {
         ClusterSpec spec = cluster.getSpec();
         return new DesiredState(
                 spec.replicasOrDefault(),
-                MemberPods.templateId(cluster, images),
+                template,
                 spec.isPaused(),
                 spec.rollsOneByOne(),
                 spec.storageOrDefault().deletesWhenScaled());
@@ -143,23 +220,21 @@ public class ClusterObserver {
         };
     }
 
-    private Optional<Fleet> fleet(Names names) {
+    private Optional<StatefulSet> statefulSet(Names names) {
         return Optional.ofNullable(
                         client.apps()
                                 .statefulSets()
                                 .inNamespace(names.namespace())
                                 .withName(names.cluster())
                                 .get())
-                .filter(set -> set.getMetadata().getDeletionTimestamp() == null)
-                .map(ClusterObserver::fleet);
+                .filter(set -> set.getMetadata().getDeletionTimestamp() == null);
     }
 
     private static Fleet fleet(StatefulSet set) {
-        Map<String, String> annotations =
-                set.getSpec().getTemplate().getMetadata().getAnnotations();
+
         return new Fleet(
                 set.getSpec().getReplicas(),
-                annotations == null ? "" : annotations.getOrDefault(Names.TEMPLATE_ANNOTATION, ""));
+                Observations.template(set.getSpec().getTemplate().getMetadata()));
     }
 
     private Map<Integer, Pod> pods(Names names) {

@@ -143,6 +143,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         Observation observation = observer.observe(cluster);
         Outcome outcome =
                 act(Planner.next(observation.state()), cluster, observation)
+                        .and(stepTaker.checkImage(cluster, observation))
                         .and(volumes)
                         .and(certificates)
                         .and(security.keepUsers(cluster, observation));

@@ -2,7 +2,9 @@ package io.metastore.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.metastore.operator.api.UpgradeFinish;
 import io.metastore.operator.manifest.OwnClients;
+import io.metastore.operator.plan.ImageVerdict;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -40,6 +42,21 @@ final class Conditions {
                         outcome.isDegraded(),
                         outcome.isDegraded() ? outcome.reason() : "AsWanted",
                         outcome.isDegraded() ? outcome.text() : ""));
+    }
+
+    Condition of(Levels levels, UpgradeFinish finish) {
+        return condition(
+                Levels.CONDITION, levels.isFinished(), levels.reason(), levels.message(finish));
+    }
+
+    Condition of(ImageVerdict image) {
+        String status =
+                switch (image.stage()) {
+                    case Accepted -> "True";
+                    case Checking -> "Unknown";
+                    case Rejected -> "False";
+                };
+        return condition(ImageChoice.CONDITION, status, image.stage().name(), image.text());
     }
 
     Condition of(Separation separation) {

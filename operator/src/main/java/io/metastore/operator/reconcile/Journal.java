@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.plan.Decision;
+import io.metastore.operator.plan.ImageVerdict;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
@@ -31,6 +32,20 @@ public class Journal {
             }
         } else if (outcome.isDegraded() && isNew(cluster, outcome)) {
             events.tell(cluster, outcome.reason(), outcome.text(), true);
+        }
+    }
+
+    /** Reports a rejected image once, whatever else the cluster is waiting for. */
+    void record(MetaStoreCluster cluster, ImageVerdict image) {
+        boolean said =
+                Optional.ofNullable(cluster.getStatus())
+                        .flatMap(
+                                before ->
+                                        Conditions.find(before.conditions(), ImageChoice.CONDITION))
+                        .filter(condition -> image.text().equals(condition.getMessage()))
+                        .isPresent();
+        if (image.stage() == ImageVerdict.Stage.Rejected && !said) {
+            events.tell(cluster, Decision.Reason.ImageRejected.name(), image.text(), true);
         }
     }
 

@@ -67,7 +67,7 @@ public class KubernetesSteps {
                     "\"labels\":{}",
                     "{\"resources\":{\"requests\":{\"storage\":\"%s\"}}}".formatted(size));
         } else if (step instanceof Step.ApplyTemplate) {
-            applyTemplate(cluster, names);
+            applyTemplate(cluster, observation);
         } else if (step instanceof Step.SetReplicas set) {
             statefulSet(names)
                     .patch(MERGE, "{\"spec\":{\"replicas\":%d}}".formatted(set.replicas()));
@@ -86,7 +86,11 @@ public class KubernetesSteps {
             apply(JoinLists.of(cluster, create.existing(), urls, now()));
         }
         String size = cluster.getSpec().storageOrDefault().sizeOrDefault();
-        apply(StatefulSets.of(cluster, images, create.replicas(), size));
+        apply(StatefulSets.of(cluster, chosen(observation), create.replicas(), size));
+    }
+
+    private Images chosen(Observation observation) {
+        return images.pinnedTo(observation.image().image());
     }
 
     private void writeJoinList(MetaStoreCluster cluster, JoinList list) {
@@ -99,8 +103,8 @@ public class KubernetesSteps {
     }
 
     /** Keeps the number of replicas and the size of new claims. */
-    private void applyTemplate(MetaStoreCluster cluster, Names names) {
-        StatefulSet present = statefulSet(names).get();
+    private void applyTemplate(MetaStoreCluster cluster, Observation observation) {
+        StatefulSet present = statefulSet(observation.names()).get();
         String size =
                 present.getSpec()
                         .getVolumeClaimTemplates()
@@ -110,7 +114,7 @@ public class KubernetesSteps {
                         .getRequests()
                         .get("storage")
                         .toString();
-        apply(StatefulSets.of(cluster, images, present.getSpec().getReplicas(), size));
+        apply(StatefulSets.of(cluster, chosen(observation), present.getSpec().getReplicas(), size));
     }
 
     /** Kubernetes deletes the claim after its pod. The stateful set then creates both again. */
@@ -152,7 +156,7 @@ public class KubernetesSteps {
         }
     }
 
-    private <T extends HasMetadata> void apply(T manifest) {
+    <T extends HasMetadata> void apply(T manifest) {
         client.resource(manifest).fieldManager(Names.MANAGER).forceConflicts().serverSideApply();
     }
 }

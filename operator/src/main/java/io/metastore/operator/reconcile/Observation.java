@@ -16,13 +16,16 @@ import java.util.Optional;
  * @param addresses client addresses of the running pods, by ordinal
  * @param reports status reports of the members, by ordinal
  * @param entries the member list; empty if there is no quorum
+ * @param levels empty if no member has ever told the level
  */
 record Observation(
         Names names,
         ObservedState state,
         Map<Integer, MemberAddress> addresses,
         Map<Integer, MemberReport> reports,
-        Optional<List<MemberEntry>> entries) {
+        Optional<List<MemberEntry>> entries,
+        ImageChoice image,
+        Optional<Levels> levels) {
 
     /** The address of a member that responds, for requests that every member can execute. */
     Optional<MemberAddress> anyAddress() {

@@ -2,12 +2,13 @@ package io.metastore.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.metastore.operator.manifest.JoinLists;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberEntry;
-import io.metastore.operator.member.MemberReport;
+import io.metastore.operator.member.MemberResponse;
 import io.metastore.operator.plan.Answer;
 import io.metastore.operator.plan.JoinList;
 import io.metastore.operator.plan.Member;
@@ -45,8 +46,7 @@ final class Observations {
             int ordinal,
             io.fabric8.kubernetes.api.model.Pod pod,
             Optional<ConfigMap> joinList,
-            Optional<MemberReport> report) {
-        Map<String, String> annotations = pod.getMetadata().getAnnotations();
+            Optional<MemberResponse> response) {
         Instant written =
                 joinList.map(map -> map.getData().get(JoinLists.WRITTEN))
                         .map(Instant::parse)
@@ -54,12 +54,20 @@ final class Observations {
         return new Pod(
                 ordinal,
                 pod.getMetadata().getUid(),
-                annotations == null ? "" : annotations.getOrDefault(Names.TEMPLATE_ANNOTATION, ""),
+                template(pod.getMetadata()),
                 isReady(pod),
                 pod.getMetadata().getDeletionTimestamp() != null,
                 created(pod).isBefore(written),
                 hasFailed(pod),
-                report.map(r -> new Answer(r.memberId(), r.leaderId(), r.appliedIndex())));
+                response.filter(MemberResponse::recovering).isPresent(),
+                response.flatMap(MemberResponse::report)
+                        .map(r -> new Answer(r.memberId(), r.leaderId(), r.appliedIndex())));
+    }
+
+    /** The digest in a pod or in a template for pods. */
+    static String template(ObjectMeta metadata) {
+        Map<String, String> annotations = metadata.getAnnotations();
+        return annotations == null ? "" : annotations.getOrDefault(Names.TEMPLATE_ANNOTATION, "");
     }
 
     /** A single crash can be an accident, and a member with data then continues. */

@@ -55,6 +55,7 @@ record Outcome(Decision decision, Optional<String> failure) {
         }
         return decision instanceof Decision.Blocked blocked
                 && blocked.reason() != Decision.Reason.Paused
-                && blocked.reason() != Decision.Reason.UpdatePending;
+                && blocked.reason() != Decision.Reason.UpdatePending
+                && blocked.reason() != Decision.Reason.ImageRejected;
     }
 }

@@ -6,6 +6,7 @@ import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCalls;
 import io.metastore.operator.member.MemberEntry;
 import io.metastore.operator.member.MemberReport;
+import io.metastore.operator.member.MemberResponse;
 import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Comparator;
@@ -30,20 +31,18 @@ public class PodReports {
         this.calls = calls;
     }
 
-    /** The status reports of the running pods, by ordinal. */
-    Map<Integer, MemberReport> ask(Map<Integer, MemberAddress> addresses) {
-        Map<Integer, CompletableFuture<Optional<MemberReport>>> asked = new TreeMap<>();
+    /** The responses of the running pods, by ordinal. */
+    Map<Integer, MemberResponse> ask(Map<Integer, MemberAddress> addresses) {
+        Map<Integer, CompletableFuture<MemberResponse>> asked = new TreeMap<>();
         addresses.forEach(
                 (ordinal, address) ->
                         asked.put(
                                 ordinal,
                                 CompletableFuture.supplyAsync(
                                         () -> calls.report(address), threads)));
-        Map<Integer, MemberReport> reports = new TreeMap<>();
-        asked.forEach(
-                (ordinal, answer) ->
-                        answer.join().ifPresent(report -> reports.put(ordinal, report)));
-        return reports;
+        Map<Integer, MemberResponse> responses = new TreeMap<>();
+        asked.forEach((ordinal, response) -> responses.put(ordinal, response.join()));
+        return responses;
     }
 
     /**

@@ -26,6 +26,7 @@ public class Reporter {
             Optional<LastBackup> lastBackup,
             Optional<Separation> separation) {
         journal.record(cluster, outcome);
+        journal.record(cluster, observation.image().verdict());
         ClusterStatus status =
                 statuses.status(cluster, observation, outcome, lastBackup, separation);
         gauges.show(cluster, status);

@@ -1,5 +1,6 @@
 package io.metastore.operator.reconcile;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.LastBackup;
 import io.metastore.operator.api.MemberStatus;
@@ -10,11 +11,12 @@ import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.ObservedState;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the status of a cluster. */
@@ -37,6 +39,13 @@ public class StatusFactory {
         Conditions conditions =
                 new Conditions(clock, before == null ? null : before.conditions(), generation);
         List<MemberStatus> members = members(observation);
+        Optional<Levels> levels = observation.levels();
+        List<Condition> all =
+                new ArrayList<>(conditions.of(outcome, observation.entries().isPresent()));
+        separation.map(conditions::of).ifPresent(all::add);
+        all.add(conditions.of(observation.image().verdict()));
+        levels.ifPresent(
+                known -> all.add(conditions.of(known, cluster.getSpec().finishOrDefault())));
         return new ClusterStatus(
                 generation,
                 observation.state().pods().size(),
@@ -47,6 +56,10 @@ public class StatusFactory {
                         .collect(Collectors.joining(",")),
                 clusterId(observation).orElse(before == null ? null : before.clusterId()),
                 oldestVersion(observation).orElse(null),
+                observation.image().image(),
+                levels.map(Levels::level).orElse(null),
+                levels.map(Levels::target).orElse(null),
+                levels.flatMap(Levels::since).map(Instant::toString).orElse(null),
                 members.stream()
                         .filter(member -> member.role().equals("Leader"))
                         .map(MemberStatus::name)
@@ -55,10 +68,7 @@ public class StatusFactory {
                 outcome.text(),
                 lastBackup.orElse(null),
                 members.isEmpty() && before != null ? silent(before) : members,
-                Stream.concat(
-                                conditions.of(outcome, observation.entries().isPresent()).stream(),
-                                separation.map(conditions::of).stream())
-                        .toList());
+                all);
     }
 
     /** Without a quorum, the status keeps the last known members. */

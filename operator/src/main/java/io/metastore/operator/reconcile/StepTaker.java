@@ -1,11 +1,13 @@
 package io.metastore.operator.reconcile;
 
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCalls;
 import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.Step;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
 
 /** Executes steps. Changes of members go to the cluster, all others to {@link KubernetesSteps}. */
 @ApplicationScoped
@@ -33,8 +35,28 @@ public class StepTaker {
             calls.remove(remover(observation, remove.member()), remove.member().id());
         } else if (step instanceof Step.MoveLeader move) {
             calls.moveLeader(observation.leaderAddress(), move.to().id());
+        } else if (step instanceof Step.FinishUpgrade) {
+            calls.finishUpgrade(observation.leaderAddress());
         } else {
             kubernetes.take(step, cluster, observation);
+        }
+    }
+
+    /**
+     * Starts the check of a new image. It is no step of the planner: the image may be what repairs
+     * the cluster, and a job that cannot be created must not keep repairs waiting.
+     *
+     * @return why that failed
+     */
+    Optional<String> checkImage(MetaStoreCluster cluster, Observation observation) {
+        if (cluster.getSpec().isPaused()) {
+            return Optional.empty();
+        }
+        try {
+            observation.image().checkDue().ifPresent(kubernetes::apply);
+            return Optional.empty();
+        } catch (KubernetesClientException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 

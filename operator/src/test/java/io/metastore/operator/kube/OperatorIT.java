@@ -139,6 +139,19 @@ final class OperatorIT {
                         "servicemonitor.monitoring.coreos.com/demo");
         assertThat(httpStatus("demo-client.default")).contains("404");
         assertThat(httpStatus("other.example.com")).contains("421");
+        anotherImageIsCheckedByAJob();
+    }
+
+    /** With {@code OnDelete}, the member keeps running. */
+    private static void anotherImageIsCheckedByAJob() throws Exception {
+        lab.await(
+                "the level of a new cluster",
+                () -> Objects.requireNonNullElse(lab.status(NAME).level(), 0) > 0);
+        lab.patch(NAME, "{\"version\":\"2\",\"updateStrategy\":\"OnDelete\"}");
+        lab.await("the new image", () -> lab.status(NAME).image().endsWith(":2"));
+        assertThat(lab.kubectl("get", "jobs")).containsPattern("demo-image-\\w+ +Complete");
+        lab.patch(NAME, "{\"version\":null,\"updateStrategy\":\"OneByOne\"}");
+        lab.await("the first image", () -> lab.isSettled(NAME, 1));
     }
 
     /** Java's HTTP clients do not let their caller choose the host in a request. */

@@ -1,14 +1,18 @@
 package io.metastore.operator.member;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Server;
+import io.grpc.Status;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.MoveLeaderRequest;
 import io.metastore.api.etcdserverpb.MoveLeaderResponse;
+import io.metastore.api.etcdserverpb.StatusRequest;
+import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.operator.certificate.Authority;
 import io.metastore.operator.certificate.Issued;
 import io.netty.handler.ssl.ClientAuth;
@@ -19,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +36,7 @@ final class GrpcMemberCallsTest {
     private final Authority authority = Authority.create("demo CA", Clock.systemUTC());
     private final GrpcMemberCalls calls = new GrpcMemberCalls();
     private Server member;
+    private volatile boolean recovering;
 
     @BeforeEach
     void start() throws Exception {
@@ -96,7 +102,41 @@ final class GrpcMemberCallsTest {
                 .isInstanceOf(MemberCallException.class);
     }
 
-    private static final class Maintenance extends MaintenanceGrpc.MaintenanceImplBase {
+    @Test
+    void a_program_without_the_admin_service_is_of_level_0() {
+        MemberAddress address = address(authority, HOST);
+        reach(address);
+
+        assertThat(calls.report(address).report().flatMap(MemberReport::levels))
+                .contains(new MemberLevels(0, 0));
+    }
+
+    @Test
+    void a_member_that_waits_for_a_majority_differs_from_one_that_is_gone() {
+        MemberAddress address = address(authority, HOST);
+        reach(address);
+        recovering = true;
+
+        assertThat(calls.report(address)).isEqualTo(new MemberResponse(Optional.empty(), true));
+        member.shutdownNow();
+        assertThat(calls.report(address)).isEqualTo(new MemberResponse(Optional.empty(), false));
+    }
+
+    private final class Maintenance extends MaintenanceGrpc.MaintenanceImplBase {
+        @Override
+        public void status(StatusRequest request, StreamObserver<StatusResponse> to) {
+            if (recovering) {
+                to.onError(
+                        Status.UNAVAILABLE
+                                .withDescription(
+                                        "metastore: this member has started and waits for a majority")
+                                .asException());
+                return;
+            }
+            to.onNext(StatusResponse.getDefaultInstance());
+            to.onCompleted();
+        }
+
         @Override
         public void moveLeader(MoveLeaderRequest request, StreamObserver<MoveLeaderResponse> to) {
             to.onNext(MoveLeaderResponse.getDefaultInstance());

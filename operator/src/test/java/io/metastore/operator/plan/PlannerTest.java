@@ -7,6 +7,7 @@ import io.metastore.operator.plan.Decision.Blocked;
 import io.metastore.operator.plan.Decision.Reason;
 import io.metastore.operator.plan.Decision.Settled;
 import io.metastore.operator.plan.Decision.Wait;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -209,6 +210,42 @@ final class PlannerTest {
 
         assertThat(waits(scene)).isEqualTo(Reason.QuorumLost);
         assertThat(scene.next().text()).contains("0, 1").contains("spec.restore");
+    }
+
+    @Test
+    void a_member_that_waits_for_a_majority_is_not_called_unresponsive() {
+        Scene scene = Scene.settled(3).recovering(0).down(1).down(2).withoutQuorum();
+
+        assertThat(waits(scene)).isEqualTo(Reason.QuorumLost);
+        assertThat(scene.next().text()).contains("wait for it: 0; unresponsive pods: 1, 2.");
+    }
+
+    @Test
+    void a_member_that_waits_for_a_majority_has_not_lost_its_volume() {
+        Scene scene = Scene.settled(3).recovering(1).volumeOf(1, OptionalLong.empty());
+
+        assertThat(waits(scene)).isEqualTo(Reason.MemberDown);
+    }
+
+    @Test
+    void a_member_that_waits_for_a_majority_gets_a_corrected_template() {
+        Scene scene = Scene.settled(3).wantsTemplate("u").recovering(1).withoutQuorum();
+
+        assertThat(step(scene, Step.RestartPod.class).pod().ordinal()).isEqualTo(1);
+    }
+
+    @Test
+    void an_upgrade_is_finished_only_when_nothing_else_is_changing() {
+        OptionalInt due = OptionalInt.of(1);
+
+        step(Scene.settled(3).upgrade(ImageVerdict.Stage.Accepted, due), Step.FinishUpgrade.class);
+        step(
+                Scene.settled(3).upgrade(ImageVerdict.Stage.Accepted, due).wantsTemplate("u"),
+                Step.RestartPod.class);
+        assertThat(waits(Scene.settled(3).upgrade(ImageVerdict.Stage.Accepted, due).down(1)))
+                .isEqualTo(Reason.MemberDown);
+        assertThat(waits(Scene.settled(3).upgrade(ImageVerdict.Stage.Checking, due)))
+                .isEqualTo(Reason.CheckingImage);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.metastore.operator.plan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -14,9 +15,13 @@ import java.util.stream.IntStream;
  * A settled cluster, and what a test changes about it. Member {@code n} has the id {@code 100+n}.
  */
 final class Scene {
+    static final Upgrade NO_UPGRADE =
+            new Upgrade(new ImageVerdict(ImageVerdict.Stage.Accepted, ""), OptionalInt.empty());
+
     private static final long INDEX = 50_000;
 
     private Restore restore = new Restore(Restore.Stage.NotWanted);
+    private Upgrade upgrade = NO_UPGRADE;
     private DesiredState desired;
     private Optional<Fleet> fleet;
     private Optional<JoinList> joinList;
@@ -59,7 +64,15 @@ final class Scene {
     private static Pod serving(int ordinal, String template, long index) {
         Answer answer = new Answer(id(ordinal), id(0), index);
         return new Pod(
-                ordinal, "p" + ordinal, template, true, false, false, false, Optional.of(answer));
+                ordinal,
+                "p" + ordinal,
+                template,
+                true,
+                false,
+                false,
+                false,
+                false,
+                Optional.of(answer));
     }
 
     private static Volume volume(int ordinal, OptionalLong memberId, boolean terminating) {
@@ -120,6 +133,20 @@ final class Scene {
 
     /** Its pod neither answers nor is ready. */
     Scene down(int ordinal) {
+        return withoutStatus(ordinal, false);
+    }
+
+    /** Its member has restarted and waits for a majority. */
+    Scene recovering(int ordinal) {
+        return withoutStatus(ordinal, true);
+    }
+
+    Scene upgrade(ImageVerdict.Stage image, OptionalInt levelDue) {
+        upgrade = new Upgrade(new ImageVerdict(image, ""), levelDue);
+        return this;
+    }
+
+    private Scene withoutStatus(int ordinal, boolean recovering) {
         return replace(
                 ordinal,
                 pod ->
@@ -131,6 +158,7 @@ final class Scene {
                                 false,
                                 pod.outdated(),
                                 false,
+                                recovering,
                                 Optional.empty()));
     }
 
@@ -197,6 +225,14 @@ final class Scene {
     Decision next() {
         return Planner.next(
                 new ObservedState(
-                        desired, restore, fleet, joinList, pods, volumes, members, Scene::url));
+                        desired,
+                        restore,
+                        upgrade,
+                        fleet,
+                        joinList,
+                        pods,
+                        volumes,
+                        members,
+                        Scene::url));
     }
 }

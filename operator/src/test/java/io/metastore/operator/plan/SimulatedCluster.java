@@ -146,6 +146,7 @@ final class SimulatedCluster {
         return new ObservedState(
                 desired,
                 new Restore(Restore.Stage.NotWanted),
+                Scene.NO_UPGRADE,
                 fleet,
                 joinList,
                 pods.values().stream().map(this::seen).toList(),
@@ -174,6 +175,7 @@ final class SimulatedCluster {
                 false,
                 outdated,
                 pod.failed,
+                false,
                 answer);
     }
 

@@ -64,7 +64,21 @@ final class ClusterGaugesTest {
                         ? null
                         : new LastBackup("b", "claim", "file", "pvc://claim/file", backup);
         return new ClusterStatus(
-                1L, healthy, healthy, null, null, null, null, null, last, null, List.of(condition));
+                1L,
+                healthy,
+                healthy,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                last,
+                null,
+                List.of(condition));
     }
 
     private double value(String gauge, String cluster) {

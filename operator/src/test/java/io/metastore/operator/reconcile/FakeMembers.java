@@ -7,7 +7,10 @@ import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCalls;
 import io.metastore.operator.member.MemberEntry;
+import io.metastore.operator.member.MemberLevels;
 import io.metastore.operator.member.MemberReport;
+import io.metastore.operator.member.MemberResponse;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +29,11 @@ final class FakeMembers implements MemberCalls {
     private final Map<String, Integer> running = new ConcurrentSkipListMap<>();
 
     @Nullable AuthSpec secured;
+    int level;
+
+    /** The highest level of the program by the address of its pod. */
+    private final Map<String, Integer> programs = new ConcurrentSkipListMap<>();
+
     private long leader;
     private long lastId;
 
@@ -34,7 +42,9 @@ final class FakeMembers implements MemberCalls {
     }
 
     /** A pod starts. The first one bootstraps the cluster; later ones must have been added. */
-    synchronized void start(int ordinal, String address) {
+    synchronized void start(int ordinal, String address, int highestLevel) {
+        assertThat(highestLevel).as("level of a program that starts").isGreaterThanOrEqualTo(level);
+        programs.put(address, highestLevel);
         if (entries.isEmpty()) {
             var own = new MemberAddress(address, null);
             addLearner(own, names.peerUrl(ordinal));
@@ -65,13 +75,31 @@ final class FakeMembers implements MemberCalls {
     }
 
     @Override
-    public synchronized Optional<MemberReport> report(MemberAddress address) {
-        return Optional.ofNullable(running.get(address.target()))
-                .map(entries::get)
-                .map(
-                        entry ->
-                                new MemberReport(
-                                        1, entry.id(), leader, entry.learner(), 1, 1, "3.7.3"));
+    public synchronized MemberResponse report(MemberAddress address) {
+        var levels =
+                Optional.ofNullable(programs.get(address.target()))
+                        .map(highest -> new MemberLevels(level, highest));
+        Optional<MemberReport> report =
+                Optional.ofNullable(running.get(address.target()))
+                        .map(entries::get)
+                        .map(
+                                entry ->
+                                        new MemberReport(
+                                                1,
+                                                entry.id(),
+                                                leader,
+                                                entry.learner(),
+                                                1,
+                                                1,
+                                                "3.7.3",
+                                                levels));
+        return new MemberResponse(report, false);
+    }
+
+    @Override
+    public synchronized void finishUpgrade(MemberAddress address) {
+        level = Collections.max(programs.values());
+        assertThat(programs.values()).containsOnly(level);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.metastore.operator.api.ClusterSpec;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.Images;
+import io.metastore.operator.manifest.MemberPods;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.Ports;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -70,6 +71,11 @@ abstract class ReconcilerFixture {
         server = new FakeApiServer(clock);
         client = new KubernetesClientBuilder().withConfig(server.config()).build();
         reports = new PodReports(members);
+        startOperator();
+    }
+
+    /** A new operator remembers nothing. */
+    void startOperator() {
         var images = new Images("metastore", "1");
         var metrics = new SimpleMeterRegistry();
         reconciler =
@@ -78,7 +84,8 @@ abstract class ReconcilerFixture {
                                 new CertificateKeeper(client, clock),
                                 new AccessKeeper(members, clock),
                                 new VolumeKeeper(client)),
-                        new ClusterObserver(client, new MemberConnections(client), reports, images),
+                        new ClusterObserver(
+                                client, new MemberConnections(client), reports, images, clock),
                         new StepTaker(new KubernetesSteps(client, images, clock), members),
                         new BackupScheduler(client, clock),
                         new Reporter(
@@ -127,19 +134,19 @@ abstract class ReconcilerFixture {
     }
 
     /** What the controller of stateful sets and the kubelet do. */
-    private void runPods() {
+    void runPods() {
         StatefulSet set = statefulSet();
         int replicas = set == null ? 0 : set.getSpec().getReplicas();
         for (int ordinal : pods()) {
             if (ordinal >= replicas) {
                 client.pods().inNamespace("team").withName(names.pod(ordinal)).delete();
-                members.stop(ip(ordinal) + ":" + Ports.CLIENT);
+                members.stop(address(ordinal));
             }
         }
         for (int ordinal = 0; ordinal < replicas; ordinal++) {
             if (!pods().contains(ordinal)) {
                 client.resource(pod(ordinal, set)).create();
-                members.start(ordinal, ip(ordinal) + ":" + Ports.CLIENT);
+                members.start(ordinal, address(ordinal), highestLevel(set));
             }
         }
     }
@@ -156,6 +163,18 @@ abstract class ReconcilerFixture {
         return ordinals;
     }
 
+    /** The image {@code level:2} has a program of level 2, all others one of level 0. */
+    private static int highestLevel(StatefulSet set) {
+        String image = MemberPods.image(set.getSpec().getTemplate().getSpec());
+        return image.startsWith("level:")
+                ? Integer.parseInt(image.substring("level:".length()))
+                : 0;
+    }
+
+    static String address(int ordinal) {
+        return ip(ordinal) + ":" + Ports.CLIENT;
+    }
+
     private static String ip(int ordinal) {
         return "10.0.0." + ordinal;
     }
@@ -167,6 +186,7 @@ abstract class ReconcilerFixture {
                 .withNamespace("team")
                 .withAnnotations(set.getSpec().getTemplate().getMetadata().getAnnotations())
                 .endMetadata()
+                .withSpec(set.getSpec().getTemplate().getSpec())
                 .withNewStatus()
                 .withPodIP(ip(ordinal))
                 .addNewCondition()

@@ -1,0 +1,43 @@
+package io.metastore.operator.manifest;
+
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.manifest.ToolJobs.Tool;
+import java.util.List;
+
+/** The job that succeeds only if the specified image can run at a level. */
+public final class ImageChecks {
+    /** Programs of level 0 fail because they do not know this flag. */
+    public static final String FLAG = "--require-level";
+
+    /** Ends a job whose image cannot be pulled. */
+    private static final long JOB_SECONDS_MAX = 900;
+
+    /** Kubernetes then deletes the job, and an image that is still rejected is checked again. */
+    private static final int KEPT_SECONDS = 3600;
+
+    private ImageChecks() {}
+
+    /** The name depends on the pod, so another image, level or pull secret gives another job. */
+    public static Job job(MetaStoreCluster cluster, Images images, int level) {
+        Names names = Names.of(cluster);
+        Job job =
+                ToolJobs.job(
+                        Owner.metadata(cluster, names.cluster()),
+                        cluster,
+                        images,
+                        new Tool(
+                                "image-check",
+                                List.of("version", FLAG + "=" + level),
+                                List.of(),
+                                ToolJobs.smallResources(),
+                                List.of()),
+                        JobOverrides.besideMembers(cluster.getSpec().podOrNone()));
+        job.getMetadata()
+                .setName(names.imageJob(MemberPods.templateId(job.getSpec().getTemplate())));
+        job.getSpec().setBackoffLimit(0);
+        job.getSpec().setActiveDeadlineSeconds(JOB_SECONDS_MAX);
+        job.getSpec().setTtlSecondsAfterFinished(KEPT_SECONDS);
+        return job;
+    }
+}
