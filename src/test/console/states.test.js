@@ -36,6 +36,23 @@ test('a quota that is almost used up is a warning with a way out', async t => {
   await page.getByRole('heading', {name: 'Maintenance', level: 1}).waitFor();
 });
 
+test('an upgrade that is not finished names the command and who is missing', async t => {
+  const {page, store, open} = await openConsole(t);
+  await withStatus(page, store, ({cluster}) => {
+    const [own] = cluster.members;
+    const program = {version: '', commit: '', highestLevel: 0};
+    cluster.members.push({...own, id: '2', name: 'older', state: {...own.state, role: 'follower', program}});
+    cluster.level = 0;
+  });
+  for (const name of ['overview', 'members']) {
+    await open(name);
+    await page.getByRole('heading', {name: name === 'members' ? 'Members' : 'Healthy', level: 1}).waitFor();
+    await page.getByText('Start older with the new program. Then run metastore upgrade finish.').waitFor();
+    await page.getByText(/MetaStore \d\S*, etcd 3\./).waitFor();
+    await page.getByText(/MetaStore of level 0, etcd 3\./).waitFor();
+  }
+});
+
 test('a member that waits for a majority says so, and not that there are no keys', async t => {
   const {page} = await openConsole(t);
   await answer(page, /\/api\/v1\//, 503, {code: 'RECOVERING'});

@@ -32,5 +32,5 @@ func TestReflection(t *testing.T) {
 		services = append(services, service.Name)
 	}
 	require.Subset(t, services, []string{"etcdserverpb.KV", "etcdserverpb.Watch", "etcdserverpb.Lease",
-		"etcdserverpb.Cluster", "etcdserverpb.Maintenance", "grpc.health.v1.Health"})
+		"etcdserverpb.Cluster", "etcdserverpb.Maintenance", "grpc.health.v1.Health", "metastore.v1.Admin"})
 }

@@ -813,6 +813,10 @@ paths:
     get:
       operationId: getStatus
       summary: The cluster and this member, as far as this member knows.
+      description: >-
+        `cluster.level` is the level of the cluster. While `cluster.targetLevel` is higher, an upgrade is not
+        finished. `member` has the fields `version`, `program` and `level`, as in the state of a member in
+        /api/v1/members.
       responses:
         "200": { $ref: "#/components/responses/Document" }
         default: { $ref: "#/components/responses/Problem" }
@@ -827,6 +831,10 @@ paths:
     get:
       operationId: listMembers
       summary: The members of the cluster, and how they are as far as this one knows.
+      description: >-
+        The `state` of a member is null if it does not respond. `state.version` is the version of etcd that it
+        implements. `state.program` is its build of MetaStore, with `version`, `commit` and `highestLevel`;
+        programs of level 0 leave the first two empty. `state.level` is the level that it has applied.
       responses:
         "200": { $ref: "#/components/responses/Enveloped" }
         default: { $ref: "#/components/responses/Problem" }

@@ -11,40 +11,43 @@ import {MoveLeader, Promote, Remove} from './members/changes.js';
 import {quorum} from './members/quorum.js';
 import {StartCommand} from './members/start.js';
 import {MemberTable} from './members/table.js';
+import {Upgrade} from './members/upgrade.js';
 
 const DIALOGS = {add: AddMember, promote: Promote, remove: Remove, lead: MoveLeader, start: StartCommand};
 
 /** The members as this one knows them, so that they are there without a leader, too. */
 async function load(signal) {
   const {data} = await readStatus(signal);
-  return data.cluster.members;
+  return data.cluster;
 }
 
 export default function Page() {
   const session = useSession();
-  const members = useResource(load);
-  useRefresh(members, 3_000);
+  const cluster = useResource(load);
+  const members = cluster.data?.members;
+  useRefresh(cluster, 3_000);
   const [open, setOpen] = useState(null);
   const mayChange = session.all && !session.readOnly;
   const Open = open && DIALOGS[open.dialog];
   const close = () => {
     setOpen(null);
-    members.reload();
+    cluster.reload();
   };
   return html`
-    <${Heading} title=${t('page.members')} note=${members.data && summary(members.data)}>
+    <${Heading} title=${t('page.members')} note=${members && summary(members)}>
       ${mayChange && html`<${Button} kind="primary" icon="plus"
         onClick=${() => setOpen({dialog: 'add'})}>${t('members.add')}<//>`}
     <//>
-    <${State} of=${members}>
-      ${all => html`
-        <${Down} members=${all} />
-        <${MemberTable} members=${all} mayChange=${mayChange}
+    <${State} of=${cluster}>
+      ${known => html`
+        <${Down} members=${known.members} />
+        <${Upgrade} cluster=${known} />
+        <${MemberTable} members=${known.members} mayChange=${mayChange}
           onOpen=${(dialog, member) => setOpen({dialog, member})} />`}
     <//>
-    ${Open && html`<${Open} members=${members.data} member=${open.member} onClose=${close}
+    ${Open && html`<${Open} members=${members} member=${open.member} onClose=${close}
       onAdded=${member => {
-        members.reload();
+        cluster.reload();
         setOpen({dialog: 'start', member});
       }} />`}`;
 }

@@ -3,6 +3,7 @@ import {bytes, t} from '../../i18n/text.js';
 import {Badge, Button, Table} from '../../parts/controls.js';
 import {ActionsTitle} from '../../parts/facts.js';
 import {Behind} from '../overview/members.js';
+import {versionOf} from './upgrade.js';
 
 /**
  * @param {{members: object[], mayChange: boolean, onOpen: (dialog: string, member: object) => void}}
@@ -38,7 +39,7 @@ function Role({member}) {
   const {role} = member.state;
   const tone = role === 'leader' ? 'accent' : 'quiet';
   return html`<${Badge} tone=${tone}>${t(`members.role.${role}`)}<//>
-    <div class="quiet member-version">${t('members.version', {version: member.state.version})}</div>`;
+    <div class="quiet member-version">${versionOf(member.state)}</div>`;
 }
 
 /** Where clients and members reach it. */

@@ -1,6 +1,7 @@
 import {html} from '../../lib.js';
 import {bytes, number, t} from '../../i18n/text.js';
 import {Badge, Table} from '../../parts/controls.js';
+import {versionOf} from '../members/upgrade.js';
 
 /** More entries than this are a delay that somebody may notice. */
 const BEHIND_MAX = 1_000;
@@ -32,7 +33,7 @@ export function Members({status}) {
     {title: t('overview.size'), numeric: true, cell: known(state => bytes(state.dataBytes))},
     {title: t('overview.roundTrip'), numeric: true, wide: true,
       cell: member => (member.id === own ? '–' : known(state => roundTrip(state.roundTripMicros))(member))},
-    {title: t('overview.version'), numeric: true, wide: true, cell: known(state => state.version)},
+    {title: t('overview.version'), numeric: true, wide: true, cell: known(versionOf)},
   ];
   return html`<${Table} label=${t('page.members')} rows=${status.cluster.members}
     rowKey=${member => member.id} columns=${columns} />`;

@@ -18,6 +18,8 @@ import io.metastore.engine.Engine;
 import io.metastore.engine.SnapshotFileFormat;
 import io.metastore.engine.StateStorage;
 import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.level.Level;
+import io.metastore.level.ThisProgram;
 import io.metastore.node.FakeConsensus;
 import io.metastore.node.ManualTimer;
 import io.metastore.node.Node;
@@ -73,6 +75,9 @@ class NodeMetricsTest {
             etcd_server_slow_read_indexes_total 0
             etcd_server_snapshot_apply_in_progress_total 0
             etcd_server_version{server_version="3.7.3"} 1
+            metastore_build_info{commit="%s",version="%s"} 1
+            metastore_cluster_level 0
+            metastore_highest_level %d
             metastore_leases 1
             metastore_member_corrupt 0
             metastore_member_recovering 1
@@ -141,7 +146,12 @@ class NodeMetricsTest {
 
         assertThat(scrape.samples().entrySet().stream().map(NodeMetricsTest::line))
                 .containsExactlyElementsOf(
-                        SAMPLES.formatted(engine.sizeBytes(), engine.sizeInUseBytes())
+                        SAMPLES.formatted(
+                                        engine.sizeBytes(),
+                                        engine.sizeInUseBytes(),
+                                        ThisProgram.commit(),
+                                        ThisProgram.version(),
+                                        Level.HIGHEST.number())
                                 .lines()
                                 .toList());
         assertThat(scrape.types())

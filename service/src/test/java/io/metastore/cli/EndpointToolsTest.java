@@ -6,6 +6,9 @@ import io.grpc.Status;
 import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.grpc.SoloServer;
+import io.metastore.level.Level;
+import io.metastore.level.ThisProgram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +37,7 @@ class EndpointToolsTest {
                 .isEqualTo(
                         member.endpoint()
                                 + ", 8876210cd96651c6, 3.7.3, 3.7.0, 29 kB, 16 kB, 43%, 2.1 GB,"
-                                + " true, false, 2, 7, 7, \n");
+                                + " true, false, 2, 7, 7, , , \n");
         assertThat(run("status", "-w", "json")).isZero();
         assertThat(tool.out())
                 .isEqualTo(
@@ -48,6 +51,28 @@ class EndpointToolsTest {
                                 + "\"storageVersion\":\"3.7.0\",\"dbSizeQuota\":2147483648}}]\n");
         assertThat(run("status", "-w", "table")).isZero();
         assertThat(tool.out()).contains("│ RAFT APPLIED INDEX │ ERRORS │", "│ 8876210cd96651c6 │");
+    }
+
+    @Test
+    void status_ends_with_the_version_and_level_of_metastore() throws Exception {
+        try (var server = new SoloServer()) {
+            String[] flags = {
+                "endpoint",
+                "status",
+                "--command-timeout=60s",
+                "--endpoints=" + server.endpoint(),
+                "-wsimple"
+            };
+            int level = Level.HIGHEST.number();
+
+            assertThat(tool.run(flags)).isZero();
+            assertThat(tool.out()).endsWith(", %s, %d\n".formatted(ThisProgram.version(), level));
+            flags[flags.length - 1] = "-wjson";
+            assertThat(tool.run(flags)).isZero();
+            assertThat(tool.out())
+                    .contains("},\"MetaStore\":{\"version\":\"" + ThisProgram.version())
+                    .endsWith("\"highestLevel\":%d,\"level\":%d}}]\n".formatted(level, level));
+        }
     }
 
     @Test

@@ -51,7 +51,7 @@ final class MemberToolsIT {
         second.start();
         second.awaitReady();
         assertThat(succeed(second, "endpoint", "status", "-w", "json").out())
-                .contains("\"isLearner\":true");
+                .contains("\"isLearner\":true", "\"MetaStore\":{\"version\":");
 
         Await.until(
                 "promoted", CHANGE_MAX, () -> run(first, "member", "promote", id).exitCode() == 0);

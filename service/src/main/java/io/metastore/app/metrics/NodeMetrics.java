@@ -1,10 +1,12 @@
 package io.metastore.app.metrics;
 
 import io.metastore.api.EtcdVersion;
+import io.metastore.api.admin.Program;
 import io.metastore.node.Node;
 import io.metastore.node.access.MemberGate;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.state.StateFigures;
+import io.metastore.node.upgrade.UpgradeService;
 import io.metastore.watch.WatchStats;
 import io.micrometer.core.instrument.MeterRegistry;
 
@@ -18,6 +20,7 @@ public final class NodeMetrics {
     public NodeMetrics(MeterRegistry registry, Node node) {
         meters = new Meters(registry);
         versions(node.identity().memberId());
+        program(node.services().upgrades());
         leadership(node);
         proposals(node);
         reads(node.stats());
@@ -25,6 +28,26 @@ public final class NodeMetrics {
         state(node.stateFigures());
         watches(node.watches().stats());
         leases(node.stats());
+    }
+
+    private void program(UpgradeService upgrades) {
+        Program program = upgrades.version().getProgram();
+        meters.flag(
+                "metastore_build_info",
+                "The version of MetaStore that this member runs.",
+                () -> true,
+                "version",
+                program.getVersion(),
+                "commit",
+                program.getCommit());
+        meters.gauge(
+                "metastore_cluster_level",
+                "The level of the cluster, as far as this member has applied the log.",
+                () -> upgrades.version().getLevel());
+        meters.gauge(
+                "metastore_highest_level",
+                "The highest level that the program of this member can run at.",
+                program::getHighestLevel);
     }
 
     private void versions(long memberId) {

@@ -25,7 +25,7 @@ final class DiagnoseCommand {
         return Command.of(
                         "diagnose",
                         "[file]",
-                        "Writes the status, health, hashes, alarms, metrics and settings of all"
+                        "Writes the status, versions, health, hashes, alarms, metrics and settings of all"
                                 + " members to a ZIP file. It contains no keys, values or passwords.",
                         call -> run(call, program))
                 .with(Flag.text(LOG, "", "Also include the end of this log file."))

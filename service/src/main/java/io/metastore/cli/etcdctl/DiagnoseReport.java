@@ -32,10 +32,11 @@ final class DiagnoseReport implements AutoCloseable {
                     "endpoint status --cluster",
                     "endpoint health --cluster",
                     "endpoint hashkv --cluster",
-                    "alarm list");
+                    "alarm list",
+                    "upgrade status");
 
     private static final List<String> PAGES =
-            List.of("metrics", "readyz?verbose", "version", "api/v1/settings");
+            List.of("metrics", "readyz?verbose", "version", "api/v1/status", "api/v1/settings");
 
     private final ZipOutputStream zip;
     private final Invocation call;

@@ -1,11 +1,13 @@
 package io.metastore.node.membership;
 
+import io.metastore.api.admin.VersionResponse;
 import io.metastore.peer.ProgressResponse;
 
 /**
  * What a member says about itself.
  *
  * @param version the version of etcd that it implements
+ * @param ownVersion its program and the level that it has applied; empty for a program of level 0
  * @param entriesBehind committed entries that it has yet to apply
  * @param dataBytes the size of its data
  * @param dataBytesInUse the part of it that defragmentation would keep
@@ -13,6 +15,7 @@ import io.metastore.peer.ProgressResponse;
  */
 public record MemberReport(
         String version,
+        VersionResponse ownVersion,
         long entriesBehind,
         long dataBytes,
         long dataBytesInUse,
@@ -20,6 +23,7 @@ public record MemberReport(
     static MemberReport of(ProgressResponse progress, long committedIndex, long roundTripNanos) {
         return new MemberReport(
                 progress.getVersion(),
+                progress.getOwnVersion(),
                 Math.max(0, committedIndex - progress.getAppliedIndex()),
                 progress.getDataBytes(),
                 progress.getDataBytesInUse(),

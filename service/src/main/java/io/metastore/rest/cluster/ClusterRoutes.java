@@ -10,13 +10,16 @@ public final class ClusterRoutes {
 
     /** The requests for members. */
     public static MemberEndpoints members(Node node) {
-        return new MemberEndpoints(
-                node.services().cluster(),
-                new MemberStates(node.services().maintenance(), node.membership()));
+        return new MemberEndpoints(node.services().cluster(), states(node));
+    }
+
+    private static MemberStates states(Node node) {
+        return new MemberStates(
+                node.services().maintenance(), node.membership(), node.services().upgrades());
     }
 
     public static List<Route> of(Node node) {
-        var states = new MemberStates(node.services().maintenance(), node.membership());
+        var states = states(node);
         var status =
                 new StatusEndpoint(
                         node.services().maintenance(),

@@ -82,6 +82,7 @@ public final class StatusEndpoint {
         }
         json.writeNumberField("term", status.getRaftTerm());
         MemberJson.write(json, "members", members, states);
+        states.writeLevels(json, members);
         json.writeEndObject();
     }
 
@@ -100,6 +101,7 @@ public final class StatusEndpoint {
         if (history.isPresent()) {
             json.writeNumberField("historyPercent", history.getAsInt());
         }
+        states.writeOwnProgram(json);
         json.writeEndObject();
     }
 

@@ -3,6 +3,7 @@ package io.metastore.cli.etcdctl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.admin.UpgradeStatusResponse;
 import io.metastore.api.etcdserverpb.DefragmentResponse;
 import io.metastore.api.etcdserverpb.LeaseLeasesResponse;
 import io.metastore.api.etcdserverpb.LeaseStatus;
@@ -125,6 +126,9 @@ class MoreCommandsTest {
                         .addMembers(Member.newBuilder().setID(1).addClientURLs(server.endpoint()))
                         .build());
         server.reply("Maintenance/Status", StatusResponse.newBuilder().setVersion("3.7.0").build());
+        server.reply(
+                "metastore.v1.Admin/UpgradeStatus",
+                UpgradeStatusResponse.newBuilder().setLevel(1).build());
         Path log = Files.writeString(directory.resolve("m1.log"), "m1 is starting\n");
         Path file = directory.resolve("report.zip");
 
@@ -134,6 +138,8 @@ class MoreCommandsTest {
         String host = server.endpoint().replace(':', '_');
         try (var report = FileSystems.newFileSystem(file)) {
             assertThat(Files.readString(report.getPath("endpoint-status.json"))).contains("3.7.0");
+            assertThat(Files.readString(report.getPath("upgrade-status.json")))
+                    .startsWith("{\"level\":1,");
             assertThat(Files.readString(report.getPath("endpoint-hashkv.json")))
                     .contains("Failed to get the hash");
             assertThat(Files.readString(report.getPath(host, "metrics.txt")))

@@ -21,6 +21,19 @@ import org.junit.jupiter.api.io.TempDir;
 final class UpgradeAccessTest {
     private static final int HIGHEST = Level.HIGHEST.number();
 
+    /** A member only listens for clients when it is ready. */
+    @Test
+    void a_new_member_is_at_the_highest_level_when_it_becomes_ready() throws Exception {
+        try (var member = SoloMember.withoutMajority()) {
+            var upgrades = member.node().services().upgrades();
+            var level = member.node().ready().thenApply(ready -> upgrades.version().getLevel());
+
+            member.regainMajority();
+
+            assertThat(Eventually.get(level)).isEqualTo(HIGHEST);
+        }
+    }
+
     @Test
     void a_new_member_has_nothing_to_finish() throws Exception {
         try (var server = new SoloServer()) {

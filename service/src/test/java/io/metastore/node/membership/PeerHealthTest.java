@@ -2,6 +2,7 @@ package io.metastore.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.member.Identity;
 import io.metastore.node.ReplicaFixture;
@@ -20,10 +21,12 @@ final class PeerHealthTest {
                         Member.newBuilder().setID(1).build(),
                         Member.newBuilder().setID(2).build(),
                         Member.newBuilder().setID(3).build());
+        VersionResponse own = VersionResponse.newBuilder().setLevel(1).build();
         byte[] progress =
                 ProgressResponse.newBuilder()
                         .setAppliedIndex(Long.MAX_VALUE)
                         .setVersion("3.7.3")
+                        .setOwnVersion(own)
                         .setDataBytes(70)
                         .setDataBytesInUse(40)
                         .build()
@@ -44,7 +47,7 @@ final class PeerHealthTest {
         health.tick();
 
         // It has applied more than this member knows to be committed.
-        assertThat(health.report(2)).contains(new MemberReport("3.7.3", 0, 70, 40, 0));
+        assertThat(health.report(2)).contains(new MemberReport("3.7.3", own, 0, 70, 40, 0));
         assertThat(health.report(3)).isEmpty();
     }
 }

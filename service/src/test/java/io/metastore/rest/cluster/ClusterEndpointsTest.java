@@ -6,17 +6,36 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.level.Level;
+import io.metastore.level.ThisProgram;
 import io.metastore.node.access.Caller;
 import io.metastore.rest.RestFixture;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Status, members and maintenance. */
 final class ClusterEndpointsTest {
     @RegisterExtension static final RestFixture REST = new RestFixture();
+
+    @Test
+    void the_status_has_the_version_of_metastore_beside_that_of_etcd() throws Exception {
+        JsonNode status = RestFixture.json(REST.get("/status"));
+        JsonNode members = RestFixture.json(REST.get("/api/v1/members")).at("/data/items");
+        int highest = Level.HIGHEST.number();
+
+        assertThat(status.at("/cluster/level").asInt()).isEqualTo(highest);
+        assertThat(status.at("/cluster/targetLevel").asInt()).isEqualTo(highest);
+        for (JsonNode member : List.of(status.get("member"), members.at("/0/state"))) {
+            assertThat(member.get("version").asText()).startsWith("3.");
+            assertThat(member.at("/program/version").asText()).isEqualTo(ThisProgram.version());
+            assertThat(member.at("/program/highestLevel").asInt()).isEqualTo(highest);
+            assertThat(member.get("level").asInt()).isEqualTo(highest);
+        }
+    }
 
     @Test
     void the_status_shows_cluster_and_member() throws Exception {

@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.cluster;
 
+import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.HashKVResponse;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.ResponseHeader;
@@ -68,6 +69,16 @@ final class AnswerFields {
         }
         fields.put("storageVersion", status.getStorageVersion());
         put(fields, "dbSizeQuota", status.getDbSizeQuota());
+        return fields;
+    }
+
+    /** Etcdctl has no such object, so zeros are not omitted. */
+    static Map<String, Object> version(VersionResponse version) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("version", version.getProgram().getVersion());
+        fields.put("commit", version.getProgram().getCommit());
+        fields.put("highestLevel", version.getProgram().getHighestLevel());
+        fields.put("level", version.getLevel());
         return fields;
     }
 

@@ -1,5 +1,10 @@
 package io.metastore.cli.tool.cluster;
 
+import io.grpc.Channel;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.VersionRequest;
+import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
@@ -10,6 +15,7 @@ import io.metastore.cli.tool.cluster.EndpointOptions.Answer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -21,6 +27,8 @@ import picocli.CommandLine.Mixin;
         description = {
             "Shows the status of each member: role, Raft term and"
                     + " index, database size, and errors.",
+            "The version is that of etcd's interface. The last two columns are MetaStore's own"
+                    + " version and the level of the cluster; see metastore upgrade --help.",
             ""
         },
         footer = {"", "Example:", "  metastore endpoint status --cluster -w table"})
@@ -41,7 +49,9 @@ public final class EndpointStatusCommand implements Callable<Integer> {
         "raft term",
         "raft index",
         "raft applied index",
-        "errors"
+        "errors",
+        "metastore version",
+        "level"
     };
 
     private final ToolContext context;
@@ -50,18 +60,18 @@ public final class EndpointStatusCommand implements Callable<Integer> {
 
     @Mixin private OutputOptions output = new OutputOptions();
 
+    /**
+     * @param own empty if the member does not tell it
+     */
+    private record Report(StatusResponse status, Optional<VersionResponse> own) {}
+
     public EndpointStatusCommand(ToolContext context) {
         this.context = context;
     }
 
     @Override
     public Integer call() {
-        List<Answer<StatusResponse>> answers =
-                endpoints.ask(
-                        channel ->
-                                endpoints
-                                        .limited(MaintenanceGrpc.newBlockingStub(channel))
-                                        .status(StatusRequest.getDefaultInstance()));
+        List<Answer<Report>> answers = endpoints.ask(this::report);
         return new EndpointOutput(context.console(), output)
                 .write(
                         answers,
@@ -71,11 +81,32 @@ public final class EndpointStatusCommand implements Callable<Integer> {
                                 EndpointStatusCommand::json));
     }
 
-    private static Map<String, Object> json(String endpoint, StatusResponse status) {
-        return AnswerFields.of(endpoint, "Status", AnswerFields.status(status));
+    private Report report(Channel channel) {
+        StatusResponse status =
+                endpoints
+                        .limited(MaintenanceGrpc.newBlockingStub(channel))
+                        .status(StatusRequest.getDefaultInstance());
+        try {
+            VersionResponse own =
+                    endpoints
+                            .limited(AdminGrpc.newBlockingStub(channel))
+                            .version(VersionRequest.getDefaultInstance());
+            return new Report(status, Optional.of(own));
+        } catch (StatusRuntimeException notTold) {
+            // Etcd and programs of level 0 have no such service, and their status counts too.
+            return new Report(status, Optional.empty());
+        }
     }
 
-    private static List<Object> cells(String endpoint, StatusResponse status) {
+    private static Map<String, Object> json(String endpoint, Report report) {
+        Map<String, Object> fields =
+                AnswerFields.of(endpoint, "Status", AnswerFields.status(report.status()));
+        report.own().ifPresent(own -> fields.put("MetaStore", AnswerFields.version(own)));
+        return fields;
+    }
+
+    private static List<Object> cells(String endpoint, Report report) {
+        StatusResponse status = report.status();
         long size = status.getDbSize();
         long unused = size == 0 ? 0 : PERCENT - PERCENT * status.getDbSizeInUse() / size;
         List<Object> cells = new ArrayList<>();
@@ -93,6 +124,8 @@ public final class EndpointStatusCommand implements Callable<Integer> {
         cells.add(status.getRaftIndex());
         cells.add(status.getRaftAppliedIndex());
         cells.add(status.getErrorsList().stream().collect(Collectors.joining("; ")));
+        cells.add(report.own().map(own -> own.getProgram().getVersion()).orElse(""));
+        cells.add(report.own().map(own -> String.valueOf(own.getLevel())).orElse(""));
         return cells;
     }
 }

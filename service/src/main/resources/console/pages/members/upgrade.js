@@ -1,0 +1,19 @@
+import {html} from '../../lib.js';
+import {t} from '../../i18n/text.js';
+import {Notice} from '../../parts/controls.js';
+import {rich} from '../../parts/rich-text.js';
+
+/** MetaStore's version of a member, and that of etcd. Programs of level 0 do not tell the first. */
+export const versionOf = ({program, version}) =>
+  t('members.version', {version: program?.version || t('members.versionUnknown'), etcd: version});
+
+/** Says that an upgrade is not finished, and what is next. */
+export function Upgrade({cluster: {members, level, targetLevel}}) {
+  if (!(targetLevel > level)) return null;
+  const names = members.filter(({state}) => !(state?.program.highestLevel >= targetLevel))
+    .map(member => member.name || member.id).join(', ');
+  const command = html`<code>metastore upgrade finish</code>`;
+  return html`<${Notice} title=${t('members.upgrade', {level, targetLevel})}>
+    <p>${names ? rich('members.upgradeWaits', {names, command}) : rich('members.upgradeReady', {command})}</p>
+  <//>`;
+}
