@@ -77,6 +77,7 @@
     <e2e.without.faults>faults</e2e.without.faults>
     <e2e.without.s3>s3</e2e.without.s3>
     <e2e.without.examples>examples</e2e.without.examples>
+    <e2e.without.release>release</e2e.without.release>
   </properties>
 
   <build>
@@ -111,7 +112,7 @@
             <e2e.logs>${project.build.directory}/e2e-logs</e2e.logs>
             <io.netty.noUnsafe>true</io.netty.noUnsafe>
           </systemPropertyVariables>
-          <excludedGroups>${e2e.without.small-disk},${e2e.without.faults},${e2e.without.s3},${e2e.without.examples}</excludedGroups>
+          <excludedGroups>${e2e.without.small-disk},${e2e.without.faults},${e2e.without.s3},${e2e.without.examples},${e2e.without.release}</excludedGroups>
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
@@ -145,6 +146,13 @@
       <id>examples</id>
       <properties>
         <e2e.without.examples>none</e2e.without.examples>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Scenarios with a released program: -Prelease -De2e.release=<what src/test/tools/release.sh prints> -->
+      <id>release</id>
+      <properties>
+        <e2e.without.release>none</e2e.without.release>
       </properties>
     </profile>
     <profile>

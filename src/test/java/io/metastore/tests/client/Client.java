@@ -12,6 +12,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.AbstractBlockingStub;
 import io.grpc.stub.MetadataUtils;
+import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.etcdserverpb.AuthGrpc;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.KVGrpc;
@@ -117,6 +118,10 @@ public final class Client implements AutoCloseable {
 
     public AuthGrpc.AuthBlockingStub auth() {
         return limited(AuthGrpc.newBlockingStub(channel));
+    }
+
+    public AdminGrpc.AdminBlockingStub admin() {
+        return limited(AdminGrpc.newBlockingStub(channel));
     }
 
     public HealthGrpc.HealthBlockingStub health() {

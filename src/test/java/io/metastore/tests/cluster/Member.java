@@ -25,7 +25,7 @@ public final class Member implements AutoCloseable {
     private final Product product;
     private final MemberConfig config;
     private final MemberLog log;
-    private final Client client;
+    private volatile Client client;
     private final Thread shutdownHook = new Thread(this::destroy);
     private @Nullable Process process;
 
@@ -48,11 +48,20 @@ public final class Member implements AutoCloseable {
 
     /** The same with further environment variables. */
     public void start(Map<String, String> variables, String... moreFlags) {
+        start(product.command(), variables, moreFlags);
+    }
+
+    /** Like {@link #start}, but with the released program that {@code -De2e.release} names. */
+    public void startRelease(String... moreFlags) {
+        start(Product.release(), Map.of(), moreFlags);
+    }
+
+    private void start(List<String> program, Map<String, String> variables, String... moreFlags) {
         if (isAlive()) {
             throw new IllegalStateException(name() + " runs already");
         }
         List<String> command = new ArrayList<>(config.directories().enter());
-        command.addAll(product.command());
+        command.addAll(program);
         command.addAll(config.flags());
         command.addAll(List.of(moreFlags));
         log.mark();
@@ -202,6 +211,11 @@ public final class Member implements AutoCloseable {
     /** A client of this member only. It still works after restarts. */
     public Client client() {
         return client;
+    }
+
+    /** Makes {@link #client()} send a token with every call. Only once. */
+    public void signIn(String token) {
+        client = client.signedIn(token);
     }
 
     @Override

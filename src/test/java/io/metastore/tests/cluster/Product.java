@@ -12,9 +12,7 @@ public enum Product {
     METASTORE("MetaStore") {
         @Override
         List<String> command() {
-            List<String> command = new ArrayList<>(Program.command("-Xmx512m"));
-            command.add("server");
-            return command;
+            return server(Program.command(HEAP));
         }
 
         @Override
@@ -34,6 +32,8 @@ public enum Product {
         }
     };
 
+    private static final String HEAP = "-Xmx512m";
+
     private final String title;
 
     Product(String title) {
@@ -52,6 +52,17 @@ public enum Product {
         return Arrays.stream(names.split(",", -1))
                 .map(name -> valueOf(name.strip().toUpperCase(Locale.ROOT)))
                 .toList();
+    }
+
+    /** The command before the flags of a member that runs a released MetaStore. */
+    static List<String> release() {
+        return server(Program.release(HEAP));
+    }
+
+    private static List<String> server(List<String> program) {
+        List<String> command = new ArrayList<>(program);
+        command.add("server");
+        return command;
     }
 
     static Path existing(String property) {

@@ -25,7 +25,28 @@ public final class Program {
      * @param options the JVM options
      */
     public static List<String> command(String... options) {
-        Path jar = jar();
+        return command(jar(), options);
+    }
+
+    /** The same for the released program in the directory {@code -De2e.release}. */
+    static List<String> release(String... options) {
+        Path jar = releaseDirectory().resolve("service/target/quarkus-app/quarkus-run.jar");
+        if (!Files.isRegularFile(jar)) {
+            throw new IllegalStateException("-De2e.release has no program: " + jar);
+        }
+        return command(jar, options);
+    }
+
+    private static Path releaseDirectory() {
+        String directory = System.getProperty("e2e.release", "");
+        if (directory.isBlank()) {
+            throw new IllegalStateException(
+                    "-De2e.release=<what src/test/tools/release.sh prints> is missing");
+        }
+        return Path.of(directory).toAbsolutePath().normalize();
+    }
+
+    private static List<String> command(Path jar, String... options) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // Many processes share few cores, and these tests do not measure peak performance.

@@ -2,12 +2,14 @@ package io.metastore.tests.cluster;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The command-line tools. Those of etcd are next to its binary. */
 public enum Tool {
@@ -28,6 +30,13 @@ public enum Tool {
         List<String> command() {
             return Program.command();
         }
+    },
+    /** A released MetaStore. */
+    RELEASE {
+        @Override
+        List<String> command() {
+            return Program.release();
+        }
     };
 
     private static final int SECONDS_MAX = 240;
@@ -44,14 +53,30 @@ public enum Tool {
 
     /** Runs the tool, which must succeed, and returns its whole output. */
     public String run(List<String> arguments) {
+        return run(arguments, Redirect.PIPE, null);
+    }
+
+    /** The same with a file as its standard input. */
+    public String runFrom(Path input, List<String> arguments) {
+        return run(arguments, Redirect.from(input.toFile()), null);
+    }
+
+    /** The same with a file as its standard output. Returns its error output. */
+    public String runInto(Path result, List<String> arguments) {
+        return run(arguments, Redirect.PIPE, result);
+    }
+
+    private String run(List<String> arguments, Redirect input, @Nullable Path result) {
         List<String> whole = new ArrayList<>(command());
         whole.addAll(arguments);
         try {
             Path output = Files.createTempFile("metastore-tool-", ".txt");
             Process process =
                     new ProcessBuilder(whole)
-                            .redirectErrorStream(true)
-                            .redirectOutput(output.toFile())
+                            .redirectInput(input)
+                            .redirectErrorStream(result == null)
+                            .redirectError(output.toFile())
+                            .redirectOutput((result == null ? output : result).toFile())
                             .start();
             boolean ended = process.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
             process.destroyForcibly();

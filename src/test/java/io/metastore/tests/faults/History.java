@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** The results of all writes, according to the clients. Thread-safe. */
-final class History {
+public final class History {
     private final Map<Write, Long> acknowledged = new ConcurrentHashMap<>();
     private final Queue<Write> unknown = new ConcurrentLinkedQueue<>();
 

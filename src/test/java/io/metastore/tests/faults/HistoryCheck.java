@@ -33,7 +33,7 @@ import java.util.stream.LongStream;
  *   <li>Reads of current and old revisions match the events.
  * </ul>
  */
-final class HistoryCheck {
+public final class HistoryCheck {
     private static final Duration CATCH_UP_MAX = Duration.ofSeconds(30);
     private static final int OLD_READS_MAX = 100;
 
@@ -41,7 +41,7 @@ final class HistoryCheck {
     private final History history;
     private final long firstRevision;
 
-    HistoryCheck(Cluster cluster, History history, long firstRevision) {
+    public HistoryCheck(Cluster cluster, History history, long firstRevision) {
         this.cluster = cluster;
         this.history = history;
         this.firstRevision = firstRevision;
@@ -59,7 +59,7 @@ final class HistoryCheck {
     }
 
     /** The same, but there may be other writers of other keys. */
-    void verifyAmongOthers(Observer observer) {
+    public void verifyAmongOthers(Observer observer) {
         verifyEvents(observer, lastRevision());
     }
 
@@ -125,7 +125,7 @@ final class HistoryCheck {
     }
 
     /** For the output of the test. */
-    String summary() {
+    public String summary() {
         return history.acknowledgedCount()
                 + " writes acknowledged, "
                 + history.unknownCount()

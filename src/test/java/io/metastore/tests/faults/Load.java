@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Clients that put values continuously. Each uses one member until a request fails, and then the
  * next one.
  */
-final class Load implements AutoCloseable {
-    static final String PREFIX = "load/";
+public final class Load implements AutoCloseable {
+    public static final String PREFIX = "load/";
 
     /** Makes the log as large as the data, so that the memory engine has to create snapshots. */
     private static final String PADDING = ".".repeat(200);
@@ -40,7 +40,7 @@ final class Load implements AutoCloseable {
     private final List<CompletableFuture<Void>> writers = new ArrayList<>();
     private volatile boolean stopped;
 
-    Load(Cluster cluster, History history, int writerCount) {
+    public Load(Cluster cluster, History history, int writerCount) {
         this(cluster.members(), history, writerCount);
     }
 
@@ -81,7 +81,7 @@ final class Load implements AutoCloseable {
     }
 
     /** Waits until this number of further writes is acknowledged. */
-    void awaitProgress(int writes, Duration max) {
+    public void awaitProgress(int writes, Duration max) {
         int goal = history.acknowledgedCount() + writes;
         Await.until(
                 writes + " more writes",

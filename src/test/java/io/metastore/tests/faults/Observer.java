@@ -19,7 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * A watcher that reconnects like real clients: after each interruption, it continues with the next
  * member, from the revision after the last event.
  */
-final class Observer implements AutoCloseable {
+public final class Observer implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMillis(500);
     private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
 
@@ -30,7 +30,7 @@ final class Observer implements AutoCloseable {
     private volatile long next;
     private volatile boolean stopped;
 
-    Observer(Cluster cluster, String prefix, long startRevision) {
+    public Observer(Cluster cluster, String prefix, long startRevision) {
         this.cluster = cluster;
         this.prefix = prefix;
         this.next = startRevision;

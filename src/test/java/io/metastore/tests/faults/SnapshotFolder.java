@@ -13,17 +13,17 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** The directory with the Raft snapshots of a member. */
-final class SnapshotFolder {
+public final class SnapshotFolder {
     private static final String PREFIX = "snapshot_";
 
     private final Path folder;
 
-    SnapshotFolder(Member member) {
+    public SnapshotFolder(Member member) {
         this.folder = member.dataDir().resolve("member").resolve("snapshot");
     }
 
     /** The index of the newest complete snapshot, or 0. */
-    long newestIndex() {
+    public long newestIndex() {
         return indexes().max().orElse(0);
     }
 

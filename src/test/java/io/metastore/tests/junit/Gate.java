@@ -38,7 +38,8 @@ final class Gate {
                     entry("MembershipIT", List.of(ROCKSDB_X1)),
                     entry("RepairIT", List.of()),
                     entry("SnapshotIT", List.of(MIXED_X3)),
-                    entry("SnapshotInstallIT", List.of()));
+                    entry("SnapshotInstallIT", List.of()),
+                    entry("StoredDataIT", List.of()));
 
     private Gate() {}
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.ClassOrdererContext;
 public final class LongestFirst implements ClassOrderer {
     private static final List<String> LONGEST =
             List.of(
+                    "MixedVersionsIT",
                     "HashKvIT",
                     "EtcdBackupIT",
                     "SnapshotInstallIT",

@@ -1,0 +1,115 @@
+package io.metastore.tests.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.tests.cluster.Launcher;
+import io.metastore.tests.cluster.Member;
+import io.metastore.tests.cluster.Product;
+import io.metastore.tests.cluster.Storage;
+import io.metastore.tests.cluster.Tool;
+import io.metastore.tests.faults.SnapshotFolder;
+import io.metastore.tests.junit.OnCluster;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Lets a released program write its {@link Recording}. Only {@code src/test/tools/record.sh} runs
+ * this class.
+ */
+@Tag("release")
+@OnCluster(members = 1, products = Product.METASTORE, storages = Storage.MEMORY)
+final class Recorder {
+    private static final Duration SNAPSHOT_MAX = Duration.ofSeconds(30);
+    private static final String PATIENCE = "--command-timeout=60s";
+
+    private final Launcher launcher;
+    private final Recording recording = Recording.of(System.getProperty("e2e.commit"));
+
+    Recorder(Launcher launcher) {
+        this.launcher = launcher;
+    }
+
+    @Test
+    void record() throws IOException {
+        // A recording is never replaced.
+        Files.createDirectory(recording.directory());
+        for (String engine : Recording.ENGINES) {
+            Member member = launcher.prepare(Recording.flags(engine)).member(0);
+            writeSnapshot(member);
+            writeLog(member);
+            Files.write(
+                    recording.contents(engine), Contents.of(member.client(), recording.hasUsers()));
+            if (engine.equals(Recording.SAVED_ENGINE)) {
+                save(member);
+            }
+            member.kill();
+            pack(member.dataDir(), recording.dataDirectory(engine));
+        }
+    }
+
+    private void writeSnapshot(Member member) {
+        member.startRelease("--snapshot-count", "50");
+        member.awaitReady();
+        if (recording.hasUsers()) {
+            Users.enable(member.client());
+            member.signIn(Users.token(member.client(), Users.ROOT));
+        }
+        Sample.write(member.client(), 0, recording.hasUsers());
+        Snapshots.awaitAfter(member, member.client().status().getRaftIndex(), SNAPSHOT_MAX);
+        member.kill();
+    }
+
+    private void writeLog(Member member) {
+        member.startRelease();
+        member.awaitReady();
+        long before = member.client().status().getRaftIndex();
+        Sample.write(member.client(), 1, recording.hasUsers());
+        assertThat(new SnapshotFolder(member).newestIndex())
+                .as("the snapshot")
+                .isBetween(1L, before);
+    }
+
+    private void save(Member member) throws IOException {
+        Path directory = launcher.newDirectory();
+        Tool.RELEASE.run(
+                arguments(member, "snapshot", "save", directory.resolve("backup.db").toString()));
+        pack(directory, recording.backup());
+        if (recording.hasExport()) {
+            Tool.RELEASE.runInto(recording.export(), arguments(member, "export"));
+        }
+    }
+
+    private List<String> arguments(Member member, String... command) {
+        List<String> arguments = new ArrayList<>(List.of(command));
+        arguments.addAll(List.of("--endpoints", member.clientUrl(), PATIENCE));
+        if (recording.hasUsers()) {
+            arguments.add(Users.flag(Users.ROOT));
+        }
+        return arguments;
+    }
+
+    /** Leaves out RocksDB's messages, which name the machine and are never read. */
+    private static void pack(Path directory, Path archive) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (file.getFileName().toString().matches("LOG([.]old[.][0-9]+)?")) {
+                    Files.delete(file);
+                } else {
+                    String bytes = Files.readString(file, StandardCharsets.ISO_8859_1);
+                    assertThat(bytes.contains(directory.toString()))
+                            .as("%s names its directory", file)
+                            .isFalse();
+                }
+            }
+        }
+        Zip.pack(directory, archive);
+    }
+}

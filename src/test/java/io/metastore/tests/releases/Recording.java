@@ -1,0 +1,78 @@
+package io.metastore.tests.releases;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The files in {@code src/test/releases} that one release has written.
+ *
+ * @param commit the first eight digits of its commit, and the name of its directory
+ */
+record Recording(String commit) {
+    static final List<String> ENGINES = List.of("memory", "rocksdb");
+
+    /** The backup and the export are from the member with this engine. */
+    static final String SAVED_ENGINE = "rocksdb";
+
+    private static final String FIRST_RELEASE = "4e3e9a34";
+    private static final int COMMIT_DIGITS = 8;
+
+    /** One for each release, whether or not its files exist. */
+    static List<Recording> all() throws IOException {
+        return Files.readAllLines(root().resolve("commits.txt")).stream()
+                .map(Recording::of)
+                .toList();
+    }
+
+    static Recording of(String fullCommit) {
+        return new Recording(fullCommit.substring(0, COMMIT_DIGITS));
+    }
+
+    /**
+     * The flags of a member that writes or opens a recording. Its client URL is part of the state
+     * hash, so it announces the same one on every port. Nothing connects to that URL.
+     */
+    static String[] flags(String engine) {
+        return new String[] {"--storage", engine, "--advertise-client-urls", "http://127.0.0.1:1"};
+    }
+
+    boolean hasUsers() {
+        return !commit.equals(FIRST_RELEASE);
+    }
+
+    boolean hasExport() {
+        return !commit.equals(FIRST_RELEASE);
+    }
+
+    Path directory() {
+        return root().resolve(commit);
+    }
+
+    Path dataDirectory(String engine) {
+        return directory().resolve(engine + ".zip");
+    }
+
+    /** The {@link Contents} of that data directory, as the release has returned them. */
+    Path contents(String engine) {
+        return directory().resolve(engine + ".txt");
+    }
+
+    Path backup() {
+        return directory().resolve("backup.zip");
+    }
+
+    Path export() {
+        return directory().resolve("export.json");
+    }
+
+    private static Path root() {
+        return Path.of("releases");
+    }
+
+    @Override
+    public String toString() {
+        return commit;
+    }
+}

@@ -1,0 +1,120 @@
+package io.metastore.tests.releases;
+
+import static io.metastore.tests.client.Requests.bytes;
+import static io.metastore.tests.client.Requests.compact;
+import static io.metastore.tests.client.Requests.delete;
+import static io.metastore.tests.client.Requests.deletePrefix;
+import static io.metastore.tests.client.Requests.grant;
+import static io.metastore.tests.client.Requests.op;
+import static io.metastore.tests.client.Requests.put;
+import static io.metastore.tests.client.Requests.revoke;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.authpb.Permission;
+import io.metastore.api.etcdserverpb.AuthRoleDeleteRequest;
+import io.metastore.api.etcdserverpb.AuthUserDeleteRequest;
+import io.metastore.api.etcdserverpb.Compare;
+import io.metastore.api.etcdserverpb.PutRequest;
+import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.tests.client.Client;
+import java.util.List;
+
+/** Writes some of everything that a member stores. */
+final class Sample {
+    /** The users of the first and the second round. */
+    static final List<String> USERS = List.of("alice", "bob");
+
+    /** More than a century, so that the leases outlast their recording. */
+    private static final long TTL_SECONDS = 4_000_000_000L;
+
+    private final Client root;
+    private final String prefix;
+
+    private Sample(Client root, String prefix) {
+        this.root = root;
+        this.prefix = prefix;
+    }
+
+    /** One round is for the snapshot, and the other for the log behind it. */
+    static void write(Client root, int round, boolean hasUsers) {
+        Sample sample = new Sample(root, "round" + round + "/");
+        sample.compactedHistory(round);
+        sample.keys();
+        sample.leases(10L * (round + 1));
+        sample.transaction();
+        if (hasUsers) {
+            sample.users(USERS.get(round));
+        }
+    }
+
+    /** The second round compacts only a part of the history in the snapshot. */
+    private void compactedHistory(int round) {
+        root.kv().put(put(prefix + "compacted", "v"));
+        root.kv().deleteRange(delete(prefix + "compacted"));
+        for (int version = 1; version <= 4; version++) {
+            root.kv().put(put("versions", prefix + version));
+        }
+        root.kv().compact(compact(4 + round).toBuilder().setPhysical(true).build());
+    }
+
+    private void keys() {
+        root.kv().put(put(prefix + "empty", ""));
+        root.kv().put(put(prefix + "größe/鍵", "two\nlines, \"quotes\" and ü"));
+        ByteString binary = ByteString.fromHex("00017f80c3fffe");
+        root.kv()
+                .put(
+                        PutRequest.newBuilder()
+                                .setKey(bytes(prefix).concat(binary))
+                                .setValue(binary)
+                                .build());
+        root.kv().put(put(prefix + "deleted/a", "v"));
+        root.kv().put(put(prefix + "deleted/b", "v"));
+        root.kv().deleteRange(deletePrefix(prefix + "deleted/"));
+        root.kv().put(put(prefix + "deleted/a", "created again"));
+    }
+
+    private void leases(long firstId) {
+        for (long id = firstId; id < firstId + 3; id++) {
+            root.lease().leaseGrant(grant(TTL_SECONDS + id).toBuilder().setID(id).build());
+        }
+        root.kv().put(put(prefix + "leased/a", "v", firstId));
+        root.kv().put(put(prefix + "leased/b", "v", firstId));
+        root.kv()
+                .put(
+                        put(prefix + "leased/a", "same lease").toBuilder()
+                                .setIgnoreLease(true)
+                                .build());
+        root.kv().put(put("moves between leases", "v", firstId));
+        root.kv().put(put(prefix + "revoked", "v", firstId + 1));
+        root.lease().leaseRevoke(revoke(firstId + 1));
+    }
+
+    /** The first takes one branch, and the second the other. */
+    private void transaction() {
+        var isNew =
+                Compare.newBuilder()
+                        .setKey(bytes(prefix + "txn/a"))
+                        .setTarget(Compare.CompareTarget.VERSION)
+                        .setVersion(0);
+        var nested =
+                TxnRequest.newBuilder().addSuccess(op(put(prefix + "txn/b", "nested"))).build();
+        var txn =
+                TxnRequest.newBuilder()
+                        .addCompare(isNew)
+                        .addSuccess(op(put(prefix + "txn/a", "success")))
+                        .addSuccess(op(nested))
+                        .addFailure(op(put(prefix + "txn/a", "failure")))
+                        .addFailure(op(delete(prefix + "txn/b")))
+                        .build();
+        root.kv().txn(txn);
+        root.kv().txn(txn);
+    }
+
+    private void users(String name) {
+        Users.add(root, name);
+        Users.permit(root, name, Permission.Type.READ, prefix);
+        Users.add(root, "removed");
+        root.auth().userDelete(AuthUserDeleteRequest.newBuilder().setName("removed").build());
+        root.auth().roleDelete(AuthRoleDeleteRequest.newBuilder().setRole("removed").build());
+    }
+}
