@@ -17,7 +17,6 @@ import io.metastore.api.etcdserverpb.AuthUserGetRequest;
 import io.metastore.api.etcdserverpb.AuthUserListRequest;
 import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.HashKVResponse;
-import io.metastore.api.etcdserverpb.HashRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.etcdserverpb.MemberListResponse;
@@ -31,7 +30,8 @@ import java.util.Locale;
 
 /**
  * Everything that a member has stored, as lines of text. Recordings contain these lines, so their
- * form must not change.
+ * form must not change. The hash is that of the history: the one of the whole state changes with
+ * every start, which writes to the log.
  */
 final class Contents {
     /** Starts the lines that a restored backup does not keep, because it is a new cluster. */
@@ -130,9 +130,6 @@ final class Contents {
                                         member.getID(),
                                         member.getName(),
                                         List.copyOf(member.getPeerURLsList())));
-        add(
-                CLUSTER + "state hash=%08x",
-                client.maintenance().hash(HashRequest.getDefaultInstance()).getHash());
     }
 
     /** The level that a member has applied. */

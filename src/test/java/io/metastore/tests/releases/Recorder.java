@@ -42,7 +42,7 @@ final class Recorder {
         // A recording is never replaced.
         Files.createDirectory(recording.directory());
         for (String engine : Recording.ENGINES) {
-            Member member = launcher.prepare(Recording.flags(engine)).member(0);
+            Member member = launcher.prepare("--storage", engine).member(0);
             writeSnapshot(member);
             writeLog(member);
             Files.write(

@@ -30,14 +30,6 @@ record Recording(String commit) {
         return new Recording(fullCommit.substring(0, COMMIT_DIGITS));
     }
 
-    /**
-     * The flags of a member that writes or opens a recording. Its client URL is part of the state
-     * hash, so it announces the same one on every port. Nothing connects to that URL.
-     */
-    static String[] flags(String engine) {
-        return new String[] {"--storage", engine, "--advertise-client-urls", "http://127.0.0.1:1"};
-    }
-
     boolean hasUsers() {
         return !commit.equals(FIRST_RELEASE);
     }

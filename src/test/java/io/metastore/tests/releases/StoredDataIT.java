@@ -49,7 +49,7 @@ final class StoredDataIT {
     void the_directory_of_a_killed_member_opens_whole(Recording recording, String engine)
             throws IOException {
         List<String> recorded = recorded(recording, engine);
-        Member member = launcher.prepare(Recording.flags(engine)).member(0);
+        Member member = launcher.prepare("--storage", engine).member(0);
         Zip.unpack(recording.dataDirectory(engine), member.dataDir());
 
         Client root = start(member, recording);
