@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Lets a released MetaStore write the stored data that StoredDataIT opens, into src/test/releases.
+# Lets a released MetaStore write the stored data that StoredDataIT opens, into src/test/releases. Also writes the
+# list for SurfaceTest, which is always that of the last release.
 #
 # usage: record.sh [COMMIT]     the last one in src/test/releases/commits.txt by default
 set -euo pipefail
@@ -12,6 +13,8 @@ if [[ -e $recording ]]; then
     echo "$recording exists. The data of a release is recorded only once." >&2
     exit 1
 fi
+
+src/test/tools/record-surface.sh
 
 # RocksDB writes the name of the host into its tables, so the members get another one in a namespace.
 if ! unshare --map-current-user --keep-caps --uts sh -c 'hostname localhost && exec "$@"' record \
