@@ -8,9 +8,8 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
 /**
- * Rejects unknown transfer encodings. The transport would treat any encoding but {@code chunked} as
- * an empty body, and the body as the next request. A client could then hide requests from a proxy
- * in front of this server (request smuggling). Event loop.
+ * Rejects unknown transfer encodings and closes the connection, because the end of such a request
+ * is unknown. The transport does not do so. Event loop.
  */
 final class TransferEncodingHandler implements Handler<RoutingContext> {
     private static final int BAD_REQUEST = 400;
