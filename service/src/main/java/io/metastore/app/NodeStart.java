@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
@@ -40,8 +41,11 @@ final class NodeStart {
         } catch (TimeoutException e) {
             LOG.infof(
                     "not caught up with a majority after %d s: health checks and metrics work,"
-                            + " but requests are rejected until then",
-                    READY_SECONDS_MAX);
+                            + " but requests are rejected until then; the other members are %s",
+                    READY_SECONDS_MAX,
+                    node.cluster().others().stream()
+                            .map(other -> other.getName() + other.getPeerURLsList())
+                            .collect(Collectors.joining(", ")));
         } catch (ExecutionException e) {
             throw new IllegalStateException("the node did not start", e.getCause());
         }

@@ -29,7 +29,8 @@ public final class Connection implements AutoCloseable {
 
     /** What to do when a member is out of space. */
     public static final String MAKE_SPACE =
-            "Run metastore compaction, defrag and alarm disarm, and start the members with"
+            "Run metastore compaction REVISION (endpoint status -w json shows the newest), defrag"
+                    + " --cluster and alarm disarm, and start the members with"
                     + " --auto-compaction-retention to limit the history. If that frees too"
                     + " little, delete keys, or check the free space on the disk.";
 

@@ -40,7 +40,8 @@ final class ProtocolFailure {
     static {
         EXPLANATIONS.put(
                 "unable to find valid certification path",
-                "its certificate is from an unknown authority; name the authority with --cacert");
+                "its certificate is from an unknown authority; --cacert must name the authority"
+                        + " that has issued it");
         EXPLANATIONS.put(
                 "not an SSL/TLS record", "it does not use TLS; use an endpoint with http://");
         EXPLANATIONS.put(

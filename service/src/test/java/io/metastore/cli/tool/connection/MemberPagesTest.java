@@ -133,7 +133,7 @@ final class MemberPagesTest {
         assertThatThrownBy(() -> read("localhost", alice()))
                 .hasMessageContaining("its certificate is for other names");
         assertThatThrownBy(() -> read("127.0.0.1", Map.of("cert", certificate, "key", key)))
-                .hasMessageContaining("name the authority with --cacert");
+                .hasMessageContaining("--cacert must name the authority");
         var unverified =
                 Map.of("insecure-skip-tls-verify", "true", "cert", certificate, "key", key);
         assertThat(read("localhost", unverified)).isEqualTo("3.7.3");
