@@ -110,7 +110,7 @@ final class CertificatesTest {
                                     Handshake.between(
                                             client(Optional.of(stranger)),
                                             certificates.serverEngine()))
-                    .hasMessageContaining("does not chain with any of the trust anchors");
+                    .hasMessageContaining("unable to find valid certification path");
         }
     }
 
