@@ -153,7 +153,8 @@
     </profile>
     <profile>
       <!-- Against a real API server and controller manager, with real members for pods:
-           -Pkubernetes -Dkube.programs=<directory> -Detcd.binary=<path>; the service must be packaged. -->
+           -Pkubernetes -Dkube.programs=<directory> -Detcd.binary=<path> -De2e.release=<directory>;
+           the service must be packaged. -->
       <id>kubernetes</id>
       <properties>
         <operator.skipITs>false</operator.skipITs>

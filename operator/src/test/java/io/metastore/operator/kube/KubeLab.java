@@ -45,7 +45,7 @@ final class KubeLab implements AutoCloseable {
         String prefix = "127.%d.%d".formatted(64 + pid % 128, pid / 128 % 256);
         operatorArchive =
                 ClassArchives.ofOperator(Path.of(System.getProperty("operator.jar")), directory);
-        kubelet = new StandInKubelet(admin, directory.resolve("kubelet"), member(), prefix);
+        kubelet = new StandInKubelet(admin, directory.resolve("kubelet"), KubeLab::member, prefix);
     }
 
     static KubeLab start() throws IOException, InterruptedException {
@@ -61,8 +61,15 @@ final class KubeLab implements AutoCloseable {
         return lab;
     }
 
-    private static List<String> member() {
-        Path jar = Path.of(System.getProperty("member.jar")).toAbsolutePath().normalize();
+    /** The image with the tag "release" has the last release; all others have this build. */
+    private static List<String> member(String image) {
+        Path program =
+                image.endsWith(":release")
+                        ? Path.of(
+                                System.getProperty("e2e.release"),
+                                "service/target/quarkus-app/quarkus-run.jar")
+                        : Path.of(System.getProperty("member.jar"));
+        Path jar = program.toAbsolutePath().normalize();
         return ClassArchives.command(
                 ClassArchives.ofMember(jar),
                 "-Xmx192m",

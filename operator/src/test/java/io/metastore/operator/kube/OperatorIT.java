@@ -641,6 +641,46 @@ final class OperatorIT {
 
     @Test
     @Order(22)
+    void a_cluster_of_the_last_release_is_upgraded_and_then_rejects_that_image() throws Exception {
+        assertThat(System.getProperty("e2e.release"))
+                .as("-De2e.release=$(src/test/tools/release.sh)")
+                .isNotNull();
+        lab.create(
+                """
+                apiVersion: metastore.io/v1alpha1
+                kind: MetaStoreCluster
+                metadata: {name: old, namespace: default}
+                spec: {replicas: 1, version: release}
+                """);
+        lab.await("one member", () -> lab.isSettled("old", 1));
+        Kv.put(lab.addressOf("old-0"), KEY, VALUE);
+        int before = lab.status("old").level();
+
+        lab.patch("old", "{\"version\":null}");
+        lab.await("this build", () -> lab.isSettled("old", 1));
+        int highest = lab.status("old").targetLevel();
+        assertThat(highest).isEqualTo(lab.status("from-s3").level());
+        assertThat(lab.status("old").level()).isEqualTo(before);
+
+        lab.patch("old", "{\"upgrade\":{\"finish\":\"Immediately\"}}");
+        lab.await("the highest level", () -> lab.status("old").level() == highest);
+
+        List<String> pods = KubeLab.uids(lab.members("old"));
+        if (highest > before) {
+            lab.patch("old", "{\"version\":\"release\"}");
+            lab.await(
+                    "the rejection",
+                    () ->
+                            KubeLab.condition(lab.status("old"), "ImageAccepted")
+                                    .getStatus()
+                                    .equals("False"));
+        }
+        assertThat(KubeLab.uids(lab.members("old"))).isEqualTo(pods);
+        assertThat(Kv.get(lab.addressOf("old-0"), KEY)).isEqualTo(VALUE);
+    }
+
+    @Test
+    @Order(23)
     void the_operator_was_refused_nothing_and_may_nothing_that_it_does_not_do() throws Exception {
         assertThat(lab.rights().refused()).isEmpty();
         assertThat(lab.rights().unused(lab.admin()))

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,7 @@ final class StandInKubelet implements AutoCloseable {
 
     private final KubernetesClient client;
     private final Path directory;
-    private final List<String> program;
+    private final Function<String, List<String>> programs;
     private final String addressPrefix;
     private final SecretVolumes secrets;
     private final Map<String, StandInPod> pods = new HashMap<>();
@@ -56,17 +57,19 @@ final class StandInKubelet implements AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param member command that starts a member, up to its arguments; HOSTS in it is replaced
+     * @param programs the command of an image, up to its arguments; HOSTS in it is replaced
      * @param addressPrefix first three bytes of the addresses, such as 127.40.1
      */
     StandInKubelet(
-            KubernetesClient client, Path directory, List<String> member, String addressPrefix) {
+            KubernetesClient client,
+            Path directory,
+            Function<String, List<String>> programs,
+            String addressPrefix) {
         this.client = client;
         this.directory = directory;
         this.addressPrefix = addressPrefix;
         this.secrets = new SecretVolumes(client, directory.resolve("secrets"));
-        this.program =
-                member.stream().map(word -> word.replace("HOSTS", hosts().toString())).toList();
+        this.programs = programs;
     }
 
     void start() {
@@ -210,6 +213,10 @@ final class StandInKubelet implements AutoCloseable {
         String address =
                 addresses.computeIfAbsent(host, h -> addressPrefix + "." + (addresses.size() + 1));
         writeHosts();
+        List<String> program =
+                programs.apply(pod.getSpec().getContainers().get(0).getImage()).stream()
+                        .map(word -> word.replace("HOSTS", hosts().toString()))
+                        .toList();
         return new StandInPod(pod, address, program, mounts, directory.resolve(name + ".log"));
     }
 

@@ -7,4 +7,10 @@ public final class UpgradeRejectedException extends RuntimeException {
     UpgradeRejectedException(List<String> obstacles) {
         super("cannot finish the upgrade: " + String.join("; ", obstacles), null, false, false);
     }
+
+    /** For the audit log. */
+    @Override
+    public String toString() {
+        return getMessage();
+    }
 }
