@@ -45,7 +45,7 @@ try_member() {
 # The README and the help only name pages that are in the archive.
 check_pages() {
     local home=${store_launcher%/*} pages page
-    pages=$({ cat "$home/README.md" && "$store_launcher" server --help && "$store_launcher" bench --help; } |
+    pages=$({ cat "$home/README.md" && "$store_launcher" server --help && METASTORE_JAVA_OPTS='' "$store_launcher" bench --help; } |
         grep -o 'docs/[a-z-]*\.md')
     for page in $pages; do
         [[ -f $home/$page ]] || store_fail "the archive lacks $page"

@@ -6,6 +6,7 @@ import io.metastore.tests.client.Await;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
+import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.nio.file.Path;
@@ -50,8 +51,11 @@ final class MemberToolsIT {
                 .contains(id + ", unstarted, , " + second.peerUrl() + ", , true\n");
         second.start();
         second.awaitReady();
-        assertThat(succeed(second, "endpoint", "status", "-w", "json").out())
-                .contains("\"isLearner\":true", "\"MetaStore\":{\"version\":");
+        String status = succeed(second, "endpoint", "status", "-w", "json").out();
+        assertThat(status).contains("\"isLearner\":true");
+        assertThat(status.contains("\"MetaStore\":{\"version\":"))
+                .as("the own version in %s", status)
+                .isEqualTo(launcher.setup().product() == Product.METASTORE);
 
         Await.until(
                 "promoted", CHANGE_MAX, () -> run(first, "member", "promote", id).exitCode() == 0);
