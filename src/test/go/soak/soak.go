@@ -102,12 +102,16 @@ func (s *soak) watch(ctx context.Context, clients []*client) ([]*watcher, error)
 // maintain compacts and takes backups, on one connection after the other.
 func (s *soak) maintain(ctx context.Context, clients []*client) {
 	var compacted int64
+	advanced := s.began
 	s.repeat(ctx, "compaction", compactionGap, func(ctx context.Context, r *rand.Rand) error {
 		revision := s.history.oldestNeeded()
 		if revision <= compacted {
+			if time.Since(advanced) > patience {
+				return fmt.Errorf("a watcher or a list is stuck at revision %d while others are served", revision)
+			}
 			return nil
 		}
-		compacted = revision
+		compacted, advanced = revision, time.Now()
 		s.compactions.Add(1)
 		_, err := clients[r.IntN(len(clients))].kv.Compact(ctx, &pb.CompactionRequest{Revision: revision})
 		return err

@@ -3,16 +3,32 @@ package io.metastore.connection;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Tells the writer of a response that its client can take more, in a task of its own. The transport
  * reports this from inside a write, even one of the same response. A writer would then send its
- * next part before it has noted that the present one is sent. Event loop.
+ * next part before it has noted that the present one is sent.
+ *
+ * <p>The writer that has waited longest for room goes first. The transport tells the streams of a
+ * connection in the order of their IDs, so the first ones would take all of a small window for as
+ * long as they have data. Event loop.
  */
 public final class Drain implements Handler<Void> {
+    /** The writers of an event loop that have room. There is one task for each of them. */
+    private static final ThreadLocal<Queue<Drain>> DUE =
+            ThreadLocal.withInitial(
+                    () -> new PriorityQueue<>(Comparator.comparingLong(drain -> drain.lastTurn)));
+
+    private static final AtomicLong TURNS = new AtomicLong();
+
     private final HttpServerResponse response;
     private final Runnable writer;
     private boolean scheduled;
+    private long lastTurn;
 
     private Drain(HttpServerResponse response, Runnable writer) {
         this.response = response;
@@ -38,13 +54,16 @@ public final class Drain implements Handler<Void> {
     public void handle(Void drained) {
         if (!scheduled) {
             scheduled = true;
-            Vertx.currentContext().runOnContext(later -> run());
+            DUE.get().add(this);
+            Vertx.currentContext().runOnContext(later -> DUE.get().remove().run());
         }
     }
 
     private void run() {
         scheduled = false;
-        if (!response.ended() && !response.closed()) {
+        // If those before it have taken the room, it keeps its place and hears of the next.
+        if (!response.ended() && !response.closed() && !response.writeQueueFull()) {
+            lastTurn = TURNS.incrementAndGet();
             writer.run();
         }
     }

@@ -3,12 +3,19 @@ package io.metastore.connection;
 import static io.metastore.grpc.GrpcFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.Router;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +66,51 @@ final class DrainTest {
                         });
 
         assertThat(body.length()).isEqualTo(3 * PART_BYTES);
+    }
+
+    @Test
+    void streams_that_always_have_data_share_a_small_window() {
+        int streams = 10;
+        int[] parts = new int[streams];
+        Promise<int[]> shares = Promise.promise();
+        List<HttpServerResponse> responses = new ArrayList<>();
+        Router router = Router.router(vertx);
+        PreparedConnections.on(router);
+        router.route()
+                .handler(
+                        routing -> {
+                            HttpServerResponse response = routing.response();
+                            int stream = responses.size();
+                            responses.add(response);
+                            Runnable writer =
+                                    () -> {
+                                        while (next < streams * PARTS
+                                                && !response.writeQueueFull()) {
+                                            response.write(part());
+                                            parts[stream]++;
+                                            if (++next == streams * PARTS) {
+                                                shares.complete(parts);
+                                            }
+                                        }
+                                    };
+                            if (responses.size() == streams) {
+                                writer.run();
+                            }
+                            Drain.whenever(response, writer);
+                        });
+        int port =
+                await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
+                        .actualPort();
+        var client =
+                vertx.createHttpClient(
+                        new HttpClientOptions()
+                                .setProtocolVersion(HttpVersion.HTTP_2)
+                                .setHttp2ClearTextUpgrade(false));
+        for (int i = 0; i < streams; i++) {
+            await(client.request(HttpMethod.GET, port, "127.0.0.1", "/")).send();
+        }
+
+        assertThat(Arrays.stream(await(shares.future()))).allMatch(share -> share >= PARTS / 2);
     }
 
     private void writeParts(HttpServerResponse response) {
