@@ -42,7 +42,7 @@ final class UpgradeAccessTest {
             assertThat(script.run("upgrade", "status")).isZero();
             assertThat(script.out())
                     .contains(ThisProgram.version(), "is at level " + HIGHEST, "nothing to finish");
-            assertThat(script.run("upgrade", "finish")).isZero();
+            assertThat(script.run("upgrade", "finish", "--yes")).isZero();
             assertThat(script.out()).contains("is at level " + HIGHEST + " already");
         }
     }
@@ -61,12 +61,13 @@ final class UpgradeAccessTest {
             assertThat(script.run("auth", "enable")).isZero();
 
             for (String command : List.of("status", "finish")) {
-                assertThat(script.run("upgrade", command)).isOne();
+                String flag = command.equals("finish") ? "--yes" : "-wsimple";
+                assertThat(script.run("upgrade", command, flag)).isOne();
                 assertThat(script.err()).contains("user name is empty", "Use --user");
-                assertThat(script.run("upgrade", command, "--user=ann:secret")).isOne();
+                assertThat(script.run("upgrade", command, flag, "--user=ann:secret")).isOne();
                 assertThat(script.err()).contains("permission denied", "the role root");
                 assertThat(script.out()).isEmpty();
-                assertThat(script.run("upgrade", command, "--user=root:secret")).isZero();
+                assertThat(script.run("upgrade", command, flag, "--user=root:secret")).isZero();
             }
 
             Eventually.until("three lines", () -> finishes(file).size() == 3);

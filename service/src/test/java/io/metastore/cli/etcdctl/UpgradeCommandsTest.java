@@ -121,7 +121,11 @@ final class UpgradeCommandsTest {
                         "version":"1.2.0","commit":"abc","highestLevel":1,"level":0},\
                         {"id":"2","name":"m2","learner":false,"responds":false}],"obstacles":[]}
                         """);
-        assertThat(script.run("upgrade", "finish", "-w", "json")).isZero();
+        assertThat(script.run("y\n", List.of("upgrade", "finish"))).isOne();
+        assertThat(script.err()).contains("confirm with --yes");
+        assertThat(admin.finishes).isZero();
+
+        assertThat(script.run("upgrade", "finish", "--yes", "-w", "json")).isZero();
         assertThat(script.out()).isEqualTo("{\"previousLevel\":0,\"level\":1}\n");
     }
 
@@ -155,14 +159,14 @@ final class UpgradeCommandsTest {
     void a_rejection_is_shown_in_the_words_of_the_member() {
         admin.rejection = Status.FAILED_PRECONDITION.withDescription(OBSTACLE);
 
-        assertThat(script.run("upgrade", "finish")).isOne();
+        assertThat(script.run("upgrade", "finish", "--yes")).isOne();
         assertThat(script.err()).isEqualTo("Error: " + OBSTACLE + "\n");
     }
 
     @Test
     void a_wrong_call_finishes_nothing() {
         assertThat(script.run("upgrade", "finish", "2")).isNotZero();
-        assertThat(script.run("upgrade", "finish", "-w", "fields")).isNotZero();
+        assertThat(script.run("upgrade", "finish", "--yes", "-w", "fields")).isNotZero();
         assertThat(admin.finishes).isZero();
     }
 
@@ -180,7 +184,7 @@ final class UpgradeCommandsTest {
         join(old, 7, old, upgraded);
         join(upgraded, 8);
 
-        assertThat(script.run("upgrade", "finish", "--endpoints", old.endpoint())).isOne();
+        assertThat(script.run("upgrade", "finish", "--yes", "--endpoints", old.endpoint())).isOne();
         assertThat(script.err()).contains(upgraded.endpoint() + " belongs to another cluster");
         assertThat(admin.finishes).isZero();
     }
@@ -200,7 +204,7 @@ final class UpgradeCommandsTest {
                 Status.FAILED_PRECONDITION.withDescription(
                         EtcdError.NOT_SUPPORTED_FOR_LEARNER.message());
 
-        assertThat(script.run("upgrade", "finish")).isOne();
+        assertThat(script.run("upgrade", "finish", "--yes")).isOne();
         assertThat(script.err()).contains("is a learner", "name a voting member");
     }
 

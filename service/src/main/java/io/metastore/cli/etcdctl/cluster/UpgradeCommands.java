@@ -33,7 +33,8 @@ public final class UpgradeCommands {
             """
             There is no way back: older programs refuse the data afterwards, and can only restore a backup.
             All members must respond and run the new program, learners too. Clients are not interrupted.
-            On a terminal, the command asks first. It does nothing if the cluster is at that level already.
+            The command asks first; without a terminal, it needs --yes. It does nothing if the cluster is at that
+            level already.
             With authentication, it needs the role root.""";
 
     private UpgradeCommands() {}
@@ -73,7 +74,7 @@ public final class UpgradeCommands {
         var unused =
                 call.arguments().words(count -> count == 0, "upgrade finish takes no arguments");
         call.output().requireOneOf("simple", "table", "json", "protobuf");
-        boolean asks = call.terminal().interaction().answers() && !call.arguments().isOn("yes");
+        boolean asks = !call.arguments().isOn("yes");
         call.print(new UpgradeFinishAnswer(asks ? raiseIfConfirmed(call) : raise(call)));
         return ExitCodes.OK;
     }
@@ -91,6 +92,12 @@ public final class UpgradeCommands {
             throw new CommandFailure(
                     ExitCodes.ERROR,
                     "cannot finish the upgrade: " + String.join("; ", status.getObstaclesList()));
+        }
+        if (!call.terminal().interaction().answers()) {
+            throw new CommandFailure(
+                    ExitCodes.ERROR,
+                    "there is no way back from a finished upgrade, and no terminal to ask on;"
+                            + " confirm with --yes");
         }
         String question =
                 ("There is no way back: afterwards, no member can run an older program.\n"

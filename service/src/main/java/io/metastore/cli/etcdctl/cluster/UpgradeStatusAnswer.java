@@ -52,7 +52,8 @@ record UpgradeStatusAnswer(UpgradeStatusResponse message) implements Answer {
         if (isFinished()) {
             return message.getMembersList().stream().allMatch(MemberVersion::hasVersion)
                     ? "That is the highest level of its programs: there is nothing to finish."
-                    : "No member that responds has a program of a higher level.";
+                    : "There is nothing to finish. A member without a response is down, or its program"
+                            + " is too old for this level; the logs of the others say which.";
         }
         String state = "The upgrade to level " + message.getTargetLevel() + " is not finished.\n";
         if (message.getObstaclesCount() == 0) {
