@@ -116,7 +116,7 @@ func (s *soak) maintain(ctx context.Context, clients []*client) {
 		_, err := clients[r.IntN(len(clients))].kv.Compact(ctx, &pb.CompactionRequest{Revision: revision})
 		return err
 	})
-	s.repeat(ctx, "backup", backupGap, func(ctx context.Context, r *rand.Rand) error {
+	s.repeat(ctx, "backup", backupGap, func(_ context.Context, r *rand.Rand) error {
 		return clients[r.IntN(len(clients))].backup(ctx)
 	})
 }
