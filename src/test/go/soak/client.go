@@ -53,6 +53,8 @@ type client struct {
 	prefix, end []byte
 	// What the member has acknowledged for these keys.
 	acknowledged ledger
+	// Those who watch these keys, on this connection or another.
+	watchers []*watcher
 	// No list of these keys is older than this revision.
 	newest atomic.Int64
 }

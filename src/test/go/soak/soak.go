@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -57,7 +58,7 @@ func (s *soak) on(ctx context.Context, endpoints []string, transport credentials
 		c.work(ctx)
 	}
 	s.maintain(ctx, clients)
-	usages := s.observe(ctx, pids)
+	usages := s.observe(ctx, clients[0], pids)
 	s.workers.Wait()
 	for _, w := range watchers {
 		if err := w.awaitAll(ctx); err != nil {
@@ -116,18 +117,23 @@ func (s *soak) maintain(ctx context.Context, clients []*client) {
 		_, err := clients[r.IntN(len(clients))].kv.Compact(ctx, &pb.CompactionRequest{Revision: revision})
 		return err
 	})
-	s.repeat(ctx, "backup", backupGap, func(_ context.Context, r *rand.Rand) error {
-		return clients[r.IntN(len(clients))].backup(ctx)
+	// Beside many watches, a backup's share of a small window lasts for minutes, and the member keeps all old data meanwhile.
+	roomy := slices.DeleteFunc(slices.Clone(clients), func(c *client) bool { return c.kind.watches > 2 })
+	s.repeat(ctx, "backup", backupGap, func(ctx context.Context, r *rand.Rand) error {
+		return roomy[r.IntN(len(roomy))].backup(ctx)
 	})
 }
 
 // observe reports the progress and samples what the members use.
-func (s *soak) observe(ctx context.Context, pids []string) []*usage {
-	s.repeat(ctx, "progress", progressGap, func(context.Context, *rand.Rand) error {
-		if time.Since(s.began) >= progressGap {
-			fmt.Println(s)
+func (s *soak) observe(ctx context.Context, c *client, pids []string) []*usage {
+	s.repeat(ctx, "progress", progressGap, func(ctx context.Context, _ *rand.Rand) error {
+		if time.Since(s.began) < progressGap {
+			return nil
 		}
-		return nil
+		status, err := pb.NewMaintenanceClient(c.connection).Status(ctx, &pb.StatusRequest{})
+		fmt.Printf("%v; %d MiB of data with %d revisions\n", s, status.GetDbSizeInUse()>>20,
+			status.GetHeader().GetRevision()-s.history.oldestNeeded())
+		return err
 	})
 	var all []*usage
 	for _, pid := range pids {

@@ -47,6 +47,7 @@ func (c *client) watch(ctx context.Context, owner *client) (*watcher, error) {
 	if _, err := stream.Recv(); err != nil {
 		return nil, err
 	}
+	owner.watchers = append(owner.watchers, w)
 	go func() { c.run.failAt(w.name, w.receive(stream, c.run)) }()
 	return w, nil
 }
@@ -96,6 +97,22 @@ func (w *watcher) apply(event *mvccpb.Event) error {
 	}
 	w.seen.add(before, after)
 	w.revision.Store(revision)
+	return nil
+}
+
+// backlogMax is how many events a watcher may be behind. The members keep their history for it, so without a limit their
+// memory would grow whenever a connection carries fewer events than its writers cause.
+const backlogMax = 2000
+
+// keepUp returns when the watcher is close enough to the acknowledged changes.
+func (w *watcher) keepUp(ctx context.Context) error {
+	for w.seen.count.Load()+backlogMax < w.acknowledged.count.Load() {
+		select {
+		case <-ctx.Done():
+			return fmt.Errorf("%s: stuck at revision %d: %w", w.name, w.revision.Load(), ctx.Err())
+		case <-time.After(10 * time.Millisecond):
+		}
+	}
 	return nil
 }
 
