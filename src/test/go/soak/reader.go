@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 )
@@ -52,8 +53,13 @@ func (c *client) list(ctx context.Context, r *rand.Rand) error {
 	return nil
 }
 
-// backup reads a whole backup, whose last message is the SHA-256 of the others.
+// backup reads a whole backup, whose last message is the SHA-256 of the others. With a small window on a busy connection,
+// it may last for minutes, so only the time between two parts is limited.
 func (c *client) backup(ctx context.Context) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	stalled := time.AfterFunc(patience, cancel)
+	defer stalled.Stop()
 	stream, err := pb.NewMaintenanceClient(c.connection).Snapshot(ctx, &pb.SnapshotRequest{})
 	if err != nil {
 		return fmt.Errorf("%v: %w", c, err)
@@ -64,6 +70,8 @@ func (c *client) backup(ctx context.Context) error {
 		part, err := stream.Recv()
 		if errors.Is(err, io.EOF) {
 			break
+		} else if !stalled.Reset(patience) {
+			return fmt.Errorf("%v: no part of the backup for %v", c, patience)
 		} else if err != nil {
 			return fmt.Errorf("%v: %w", c, err)
 		}

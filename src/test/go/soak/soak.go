@@ -119,7 +119,7 @@ func (s *soak) maintain(ctx context.Context, clients []*client) {
 	})
 	// Beside many watches, a backup's share of a small window lasts for minutes, and the member keeps all old data meanwhile.
 	roomy := slices.DeleteFunc(slices.Clone(clients), func(c *client) bool { return c.kind.watches > 2 })
-	s.repeat(ctx, "backup", backupGap, func(ctx context.Context, r *rand.Rand) error {
+	s.repeat(ctx, "backup", backupGap, func(_ context.Context, r *rand.Rand) error {
 		return roomy[r.IntN(len(roomy))].backup(ctx)
 	})
 }

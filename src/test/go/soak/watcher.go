@@ -102,7 +102,7 @@ func (w *watcher) apply(event *mvccpb.Event) error {
 
 // backlogMax is how many events a watcher may be behind. The members keep their history for it, so without a limit their
 // memory would grow whenever a connection carries fewer events than its writers cause.
-const backlogMax = 2000
+const backlogMax = 200
 
 // keepUp returns when the watcher is close enough to the acknowledged changes.
 func (w *watcher) keepUp(ctx context.Context) error {
