@@ -162,7 +162,7 @@ final class HttpProducer {
     @Produces
     @Singleton
     MessageWork messageWork(Provider<MessageMemory> messages) {
-        return new MessageWork(bytes -> messages.get().hold(bytes));
+        return new MessageWork(() -> messages.get().open());
     }
 
     @Produces
@@ -175,7 +175,7 @@ final class HttpProducer {
         return new GatewayHandler(
                 methods,
                 GatewayLimits.ofRequestBytesMax(config.limits().requestBytesMax()),
-                bytes -> messages.get().hold(bytes),
+                () -> messages.get().open(),
                 work);
     }
 

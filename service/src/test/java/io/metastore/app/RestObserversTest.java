@@ -8,6 +8,7 @@ import io.metastore.connection.turn.MessageWork;
 import io.metastore.events.SlowWork;
 import io.metastore.http.HttpFixture;
 import io.metastore.node.SoloMember;
+import io.metastore.node.kv.AmpleMemory;
 import io.metastore.rest.RestRoutes;
 import io.metastore.rest.RestSettings;
 import java.util.List;
@@ -67,7 +68,7 @@ final class RestObserversTest {
                             member.node().services().callers(),
                             observers,
                             SETTINGS,
-                            new MessageWork(bytes -> {}));
+                            new MessageWork(AmpleMemory::open));
             try (HttpFixture http = new HttpFixture(routes::mount)) {
                 var request = http.request("/kv/a/b").header("X-Request-Id", "id-of-the-client");
                 var response = http.send(request.build());

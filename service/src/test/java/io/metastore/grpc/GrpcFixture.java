@@ -6,6 +6,7 @@ import io.metastore.connection.PreparedConnections;
 import io.metastore.connection.turn.MessageWork;
 import io.metastore.grpc.transport.GrpcRoute;
 import io.metastore.grpc.transport.GrpcServices;
+import io.metastore.node.kv.AmpleMemory;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -33,7 +34,9 @@ public final class GrpcFixture implements AutoCloseable {
         PreparedConnections.on(router);
         var served = new GrpcServices(services, List.of(interceptors));
         router.route()
-                .handler(new GrpcRoute(served, MESSAGE_BYTES_MAX, new MessageWork(bytes -> {})));
+                .handler(
+                        new GrpcRoute(
+                                served, MESSAGE_BYTES_MAX, new MessageWork(AmpleMemory::open)));
         server = await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
     }
 

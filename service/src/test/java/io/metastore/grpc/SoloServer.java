@@ -10,6 +10,7 @@ import io.metastore.grpc.transport.GrpcServices;
 import io.metastore.node.Node;
 import io.metastore.node.NodeServices;
 import io.metastore.node.SoloMember;
+import io.metastore.node.kv.AmpleMemory;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
@@ -34,7 +35,9 @@ public final class SoloServer implements AutoCloseable {
                 new GrpcServices(services(member.node()), List.of(credentials(member.node())));
         Router router = Router.router(vertx);
         router.route()
-                .handler(new GrpcRoute(services, MESSAGE_BYTES_MAX, new MessageWork(bytes -> {})));
+                .handler(
+                        new GrpcRoute(
+                                services, MESSAGE_BYTES_MAX, new MessageWork(AmpleMemory::open)));
         server =
                 GrpcFixture.await(
                         vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));

@@ -10,6 +10,7 @@ import io.metastore.http.gateway.GatewayMethods;
 import io.metastore.http.health.HealthObserver;
 import io.metastore.http.health.HealthRoutes;
 import io.metastore.http.health.NodeChecks;
+import io.metastore.node.kv.AmpleMemory;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -273,8 +274,8 @@ final class HttpRoutesTest {
                                 new GatewayHandler(
                                         new GatewayMethods(List.of()),
                                         new GatewayLimits(1000),
-                                        bytes -> {},
-                                        new MessageWork(bytes -> {}))),
+                                        AmpleMemory::open,
+                                        new MessageWork(AmpleMemory::open))),
                         new VersionHandler(() -> new ReportedVersions("3.7.3", "3.7.0", "3.7.0")),
                         new MetricsHandler(() -> "figure{label=\"a\",} 1.0\n"));
         return new HttpFixture(routes::mount);

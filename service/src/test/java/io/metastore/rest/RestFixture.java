@@ -6,6 +6,7 @@ import io.metastore.connection.turn.MessageWork;
 import io.metastore.http.HttpFixture;
 import io.metastore.node.Node;
 import io.metastore.node.SoloMember;
+import io.metastore.node.kv.AmpleMemory;
 import io.metastore.rest.routing.BrowserRules;
 import io.metastore.rest.routing.RestHandler;
 import io.metastore.rest.routing.Route;
@@ -39,7 +40,7 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
                     true,
                     Map.of("name", "m1"));
 
-    private static final MessageWork WORK = new MessageWork(bytes -> {});
+    private static final MessageWork WORK = new MessageWork(AmpleMemory::open);
 
     private SoloMember member;
     private HttpFixture http;

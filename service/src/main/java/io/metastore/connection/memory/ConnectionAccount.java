@@ -24,7 +24,7 @@ public final class ConnectionAccount implements MessageMemory.Holder {
     private final MessageMemory memory;
     private final Channel channel;
     private final LongSupplier nanoTime;
-    private final AtomicLong held = new AtomicLong();
+    private final MessageMemory.Reservation held;
 
     /** The memory of all incomplete requests of the client, on any of its connections. */
     private final AtomicLong clientRequests;
@@ -37,6 +37,7 @@ public final class ConnectionAccount implements MessageMemory.Holder {
 
     public ConnectionAccount(MessageMemory memory, Channel channel, LongSupplier nanoTime) {
         this.memory = memory;
+        this.held = memory.open();
         this.channel = channel;
         this.nanoTime = nanoTime;
         this.progressNanos = nanoTime.getAsLong();
@@ -83,10 +84,10 @@ public final class ConnectionAccount implements MessageMemory.Holder {
         if (closed) {
             return;
         }
-        if (held.getAndAdd(bytes) == 0) {
+        if (held.bytes() == 0) {
             progressed();
         }
-        memory.hold(bytes);
+        held.resize(held.bytes() + bytes);
     }
 
     void release(long bytes) {
@@ -94,10 +95,10 @@ public final class ConnectionAccount implements MessageMemory.Holder {
             return;
         }
         moved += bytes;
-        if (held.addAndGet(-bytes) == 0 || moved >= PROGRESS_BYTES) {
+        if (held.bytes() == bytes || moved >= PROGRESS_BYTES) {
             progressed();
         }
-        memory.hold(-bytes);
+        held.resize(held.bytes() - bytes);
     }
 
     /** The client's incomplete requests take more memory, or less if negative. */
@@ -132,12 +133,12 @@ public final class ConnectionAccount implements MessageMemory.Holder {
         closed = true;
         clientRequests.addAndGet(-requests);
         memory.remove(this);
-        memory.hold(-held.getAndSet(0));
+        held.close();
     }
 
     @Override
     public long heldBytes() {
-        return held.get();
+        return held.bytes();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.metastore.connection.turn;
 
+import io.metastore.node.kv.MessageMemory.Reservation;
 import io.metastore.tls.ClientThreads;
 import io.metastore.tls.ClientTurns;
 import io.vertx.core.Future;
@@ -10,7 +11,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * Converts and unpacks large messages, which would occupy an event loop for milliseconds. Uses at
@@ -18,19 +19,15 @@ import java.util.function.LongConsumer;
  * Clients take turns, by IP address.
  */
 public final class MessageWork {
-    private final LongConsumer memory;
+    private final Supplier<Reservation> memory;
     private final ClientTurns waiting = new ClientTurns(Integer.MAX_VALUE);
     private final Executor threads;
 
-    /**
-     * @param memory receives the size of each message in bytes, and the negative size when the work
-     *     is done
-     */
-    public MessageWork(LongConsumer memory) {
+    public MessageWork(Supplier<Reservation> memory) {
         this(memory, ClientThreads.COUNT);
     }
 
-    public MessageWork(LongConsumer memory, int count) {
+    public MessageWork(Supplier<Reservation> memory, int count) {
         this.memory = memory;
         threads = ClientThreads.create("metastore-message", count);
     }
@@ -61,8 +58,9 @@ public final class MessageWork {
     /** Completes on another thread. */
     public <T> CompletionStage<T> call(String client, long bytes, Callable<T> work) {
         var result = new CompletableFuture<T>();
-        memory.accept(bytes);
-        waiting.offer(client, () -> complete(result, bytes, work));
+        Reservation held = memory.get();
+        held.resize(bytes);
+        waiting.offer(client, () -> complete(result, held, work));
         threads.execute(this::doNext);
         return result;
     }
@@ -74,13 +72,13 @@ public final class MessageWork {
         }
     }
 
-    private <T> void complete(CompletableFuture<T> result, long bytes, Callable<T> work) {
+    private <T> void complete(CompletableFuture<T> result, Reservation held, Callable<T> work) {
         try {
             T value = work.call();
-            memory.accept(-bytes);
+            held.close();
             result.complete(value);
         } catch (Exception | Error e) {
-            memory.accept(-bytes);
+            held.close();
             result.completeExceptionally(e);
         }
     }

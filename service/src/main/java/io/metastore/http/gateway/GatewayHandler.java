@@ -6,6 +6,7 @@ import io.grpc.Status;
 import io.metastore.connection.Drain;
 import io.metastore.connection.memory.BodyMemory;
 import io.metastore.connection.turn.MessageWork;
+import io.metastore.node.kv.MessageMemory.Reservation;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
@@ -16,7 +17,7 @@ import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.RoutingContext;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
-import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * Handles requests to {@code /v3/} and {@code /v3beta/} by calling the gRPC method for the path.
@@ -25,15 +26,14 @@ import java.util.function.LongConsumer;
 public final class GatewayHandler implements Handler<RoutingContext> {
     private final GatewayMethods methods;
     private final GatewayLimits limits;
-    private final LongConsumer memory;
+    private final Supplier<Reservation> memory;
     private final MessageWork work;
 
-    /**
-     * @param memory receives the size of responses in bytes, and the negative size when they are
-     *     released
-     */
     public GatewayHandler(
-            GatewayMethods methods, GatewayLimits limits, LongConsumer memory, MessageWork work) {
+            GatewayMethods methods,
+            GatewayLimits limits,
+            Supplier<Reservation> memory,
+            MessageWork work) {
         this.methods = methods;
         this.limits = limits;
         this.memory = memory;
@@ -67,7 +67,7 @@ public final class GatewayHandler implements Handler<RoutingContext> {
         GatewayOutput output =
                 method.answersWithStream()
                         ? new StreamOutput(response)
-                        : new UnaryOutput(request, memory, work);
+                        : new UnaryOutput(request, memory.get(), work);
         BodyFlow body = new BodyFlow(request, work);
         GatewayCall<Q, S> call = new GatewayCall<>(method, setting(routing, output), body::resume);
         Drain.whenever(response, call::drained);

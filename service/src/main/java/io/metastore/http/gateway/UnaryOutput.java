@@ -3,13 +3,12 @@ package io.metastore.http.gateway;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.metastore.connection.turn.MessageWork;
+import io.metastore.node.kv.MessageMemory.Reservation;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,34 +29,30 @@ final class UnaryOutput implements GatewayOutput {
 
     private final HttpServerRequest request;
     private final HttpServerResponse response;
-    private final LongConsumer memory;
+    private final Reservation held;
     private final MessageWork work;
-    private final AtomicLong held = new AtomicLong();
     private @Nullable Message answer;
 
     /**
-     * @param memory receives the size of a large response in bytes, and the negative size when it
-     *     has been handed over
+     * @param held holds a large response until it has been handed over
      */
-    UnaryOutput(HttpServerRequest request, LongConsumer memory, MessageWork work) {
+    UnaryOutput(HttpServerRequest request, Reservation held, MessageWork work) {
         this.request = request;
         this.response = request.response();
-        this.memory = memory;
+        this.held = held;
         this.work = work;
     }
 
     @Override
     public void announce(Message message) {
         if (isLarge(message)) {
-            long bytes = COPIES * (long) message.getSerializedSize();
-            held.addAndGet(bytes);
-            memory.accept(bytes);
+            held.resize(COPIES * (long) message.getSerializedSize());
         }
     }
 
     @Override
     public void release() {
-        memory.accept(-held.getAndSet(0));
+        held.close();
     }
 
     private static boolean isLarge(Message message) {

@@ -97,9 +97,10 @@ public final class KvWriter {
         if (keysMax == 0) {
             return submit(command, AnswerRoom.UNBOUNDED, caller);
         }
-        long bytesMax = (long) keysMax * requestBytesMax * MemoryReservation.COPIES;
+        long bytesMax = (long) keysMax * requestBytesMax * ResponseRoom.COPIES;
         if (keysMax > 0 && (measure == SMALL || bytesMax <= answers.memory().bytesMax() / 4)) {
-            return submitMeasured(command, MemoryReservation.of(answers.memory(), 0), caller);
+            return submitMeasured(
+                    command, ResponseRoom.of(answers.memory(), answers.memory().open()), caller);
         }
         return answers.buildHeld(room -> measured(measure, room))
                 .handle(KvWriter::allowance)
@@ -107,8 +108,8 @@ public final class KvWriter {
     }
 
     private CompletionStage<Message> submitMeasured(
-            Command.Builder command, MemoryReservation measured, Caller caller) {
-        MemoryReservation room = measured.forCommand();
+            Command.Builder command, ResponseRoom measured, Caller caller) {
+        ResponseRoom room = measured.forCommand();
         return submit(command, room, caller).whenComplete((answer, failure) -> room.close());
     }
 
@@ -131,8 +132,7 @@ public final class KvWriter {
     }
 
     /** Nothing has been written yet, so a response that never fits makes the request too large. */
-    private static MemoryReservation allowance(
-            ResponseBuilder.Built<Boolean> built, Throwable failure) {
+    private static ResponseRoom allowance(ResponseBuilder.Built<Boolean> built, Throwable failure) {
         if (failure == null) {
             return built.room();
         }

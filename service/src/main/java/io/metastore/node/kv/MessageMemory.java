@@ -18,6 +18,8 @@ import java.util.function.LongSupplier;
  * Limits the memory that the requests and responses of all clients take in this member: requests
  * that are being received, responses that are being built, and responses that clients have not read
  * yet. What does not fit waits for a moment and is then rejected. Any thread.
+ *
+ * <p>Invariant: the memory in use is the sum of the open {@link Reservation}s.
  */
 public final class MessageMemory {
     /** A connection whose messages take memory. Any thread. */
@@ -31,9 +33,68 @@ public final class MessageMemory {
         void drop();
     }
 
+    /** The memory of one owner, who has to close it. Any thread. */
+    public final class Reservation implements AutoCloseable {
+        private long bytes;
+        private boolean closed;
+
+        private Reservation(long bytes) {
+            this.bytes = bytes;
+        }
+
+        public synchronized long bytes() {
+            return bytes;
+        }
+
+        /**
+         * Sets what it holds, also beyond the limit, because the message takes that memory already.
+         * Once closed, it holds nothing.
+         */
+        public void resize(long newBytes) {
+            if (newBytes < 0) {
+                throw new IllegalArgumentException("a reservation of " + newBytes + " bytes");
+            }
+            if (set(newBytes) < 0 && queued) {
+                admitWaiting();
+            }
+        }
+
+        /** Holds more if no more than {@code usedMax} is in use afterwards. */
+        synchronized boolean tryGrow(long moreBytes, long usedMax) {
+            if (closed) {
+                return true;
+            }
+            if (!tryUse(moreBytes, usedMax)) {
+                return false;
+            }
+            bytes += moreBytes;
+            return true;
+        }
+
+        /** Releases its memory. May be called more than once. */
+        @Override
+        public void close() {
+            synchronized (this) {
+                closed = true;
+            }
+            resize(0);
+        }
+
+        /** Returns by how much it has grown. */
+        private synchronized long set(long newBytes) {
+            long more = (closed ? 0 : newBytes) - bytes;
+            bytes += more;
+            if (more != 0 && used.addAndGet(more) < bytes) {
+                throw new IllegalStateException(
+                        used + " bytes are in use, but one reservation holds " + bytes);
+            }
+            return more;
+        }
+    }
+
     private record Still(Holder holder, long bytes) {}
 
-    private record Waiting(long bytes, long deadlineNanos, CompletableFuture<Void> room) {}
+    private record Waiting(long bytes, long deadlineNanos, CompletableFuture<Reservation> room) {}
 
     private final long bytesMax;
     private final long waitNanosMax;
@@ -95,21 +156,14 @@ public final class MessageMemory {
         return dropped.sum();
     }
 
-    /** Counts memory that a message takes already, or releases it if negative. */
-    public void hold(long bytes) {
-        used.addAndGet(bytes);
-        if (bytes < 0 && queued) {
-            admitWaiting();
-        }
+    /** An empty reservation. */
+    public Reservation open() {
+        return new Reservation(0);
     }
 
-    /** Reserves memory if no more than {@code max} is in use afterwards. */
-    boolean tryHold(long bytes, long max) {
-        if (used.addAndGet(bytes) <= max) {
-            return true;
-        }
-        hold(-bytes);
-        return false;
+    private boolean tryUse(long bytes, long usedMax) {
+        long before = used.getAndUpdate(now -> now + bytes <= usedMax ? now + bytes : now);
+        return before + bytes <= usedMax;
     }
 
     /** Counts a message that was rejected for lack of memory. */
@@ -122,7 +176,7 @@ public final class MessageMemory {
      *
      * @return completes on any thread; fails with TOO_MANY_REQUESTS after a while
      */
-    CompletionStage<Void> await(long bytes) {
+    CompletionStage<Reservation> await(long bytes) {
         Waiting waiting =
                 new Waiting(
                         Math.min(bytes, bytesMax),
@@ -190,13 +244,11 @@ public final class MessageMemory {
     private void admitWaiting() {
         List<Waiting> admitted = new ArrayList<>();
         synchronized (queue) {
-            while (!queue.isEmpty() && used.get() + queue.peekFirst().bytes() <= bytesMax) {
-                Waiting next = queue.removeFirst();
-                used.addAndGet(next.bytes());
-                admitted.add(next);
+            while (!queue.isEmpty() && tryUse(queue.peekFirst().bytes(), bytesMax)) {
+                admitted.add(queue.removeFirst());
             }
             queued = !queue.isEmpty();
         }
-        admitted.forEach(waiting -> waiting.room().complete(null));
+        admitted.forEach(waiting -> waiting.room().complete(new Reservation(waiting.bytes())));
     }
 }

@@ -34,12 +34,12 @@ public final class ResponseBuilder {
 
     /** Whether a response of this size can only be built when there is memory. */
     boolean needsMemory(long bytes) {
-        return bytes * MemoryReservation.COPIES > MemoryReservation.FREE_BYTES;
+        return bytes * ResponseRoom.COPIES > ResponseRoom.FREE_BYTES;
     }
 
     /** Builds a small response on the caller's thread; null if there is no memory now. */
     <T> @Nullable T build(Function<AnswerRoom, T> answer) {
-        try (MemoryReservation room = MemoryReservation.of(memory, 0)) {
+        try (ResponseRoom room = ResponseRoom.of(memory, memory.open())) {
             return answer.apply(room);
         } catch (EtcdException e) {
             if (e.error() != EtcdError.TOO_MANY_REQUESTS) {
@@ -62,7 +62,7 @@ public final class ResponseBuilder {
     <T> CompletionStage<T> buildLarge(
             Function<AnswerRoom, T> answer, long bytes, Executor executor) {
         return needsMemory(bytes)
-                ? released(admitted(answer, bytes * MemoryReservation.COPIES), executor)
+                ? released(admitted(answer, bytes * ResponseRoom.COPIES), executor)
                 : buildLarge(answer, executor);
     }
 
@@ -82,14 +82,14 @@ public final class ResponseBuilder {
      * any thread.
      */
     <T> CompletionStage<Built<T>> buildHeld(Function<AnswerRoom, T> answer) {
-        return attempt(answer, MemoryReservation.of(memory, 0));
+        return attempt(answer, ResponseRoom.of(memory, memory.open()));
     }
 
     /** A response and its reservation. */
-    record Built<T>(T answer, MemoryReservation room) {}
+    record Built<T>(T answer, ResponseRoom room) {}
 
     private <T> CompletionStage<Built<T>> attempt(
-            Function<AnswerRoom, T> answer, MemoryReservation room) {
+            Function<AnswerRoom, T> answer, ResponseRoom room) {
         return CompletableFuture.supplyAsync(() -> new Built<>(answer.apply(room), room), workers)
                 .handle(
                         (built, failure) -> {
@@ -106,9 +106,8 @@ public final class ResponseBuilder {
 
     /** Builds the response as soon as there is this much memory for it. */
     private <T> CompletionStage<Built<T>> admitted(Function<AnswerRoom, T> answer, long bytes) {
-        long wanted = Math.min(bytes, memory.bytesMax());
-        return memory.await(wanted)
-                .thenCompose(admitted -> attempt(answer, MemoryReservation.of(memory, wanted)));
+        return memory.await(bytes)
+                .thenCompose(held -> attempt(answer, ResponseRoom.of(memory, held)));
     }
 
     private static boolean isNoRoom(Throwable failure) {

@@ -12,6 +12,7 @@ import io.metastore.http.HttpFixture;
 import io.metastore.http.gateway.GatewayHandler;
 import io.metastore.http.gateway.GatewayLimits;
 import io.metastore.http.gateway.GatewayMethods;
+import io.metastore.node.kv.AmpleMemory;
 import io.metastore.node.kv.MessageMemory;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
@@ -53,9 +54,9 @@ final class BodyMemoryTest {
                         List.of(
                                 new Watches().bindService(),
                                 new KVGrpc.KVImplBase() {}.bindService()));
-        var work = new MessageWork(bytes -> {});
+        var work = new MessageWork(AmpleMemory::open);
         var limits = new GatewayLimits(1_000);
-        router.route("/v3/*").handler(new GatewayHandler(methods, limits, bytes -> {}, work));
+        router.route("/v3/*").handler(new GatewayHandler(methods, limits, AmpleMemory::open, work));
     }
 
     @Test

@@ -4,19 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.Eventually;
+import io.metastore.node.kv.AmpleMemory;
+import io.metastore.node.kv.MessageMemory;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 final class MessageWorkTest {
     private static final int PATIENCE_SECONDS = 120;
 
-    private final AtomicLong memory = new AtomicLong();
-    private final MessageWork work = new MessageWork(memory::addAndGet, 1);
+    private final MessageMemory memory = AmpleMemory.create();
+    private final MessageWork work = new MessageWork(memory::open, 1);
     private final List<String> done = new CopyOnWriteArrayList<>();
 
     private CompletableFuture<Boolean> message(String client) {
@@ -39,7 +40,7 @@ final class MessageWorkTest {
         var middle = message("busy");
         var last = message("busy");
         var other = message("other");
-        assertThat(memory.get()).isEqualTo(4_000);
+        assertThat(memory.usedBytes()).isEqualTo(4_000);
         free.countDown();
 
         CompletableFuture.allOf(first.toCompletableFuture(), middle, last, other)
@@ -47,7 +48,7 @@ final class MessageWorkTest {
                 .join();
 
         assertThat(done).containsExactly("busy", "other", "busy");
-        assertThat(memory.get()).isZero();
+        assertThat(memory.usedBytes()).isZero();
     }
 
     @Test
@@ -63,6 +64,6 @@ final class MessageWorkTest {
                         .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
 
         assertThatThrownBy(failed::join).hasRootCauseMessage("no message");
-        assertThat(memory.get()).isZero();
+        assertThat(memory.usedBytes()).isZero();
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.grpc.BindableService;
 import io.metastore.connection.turn.MessageWork;
 import io.metastore.http.HttpFixture;
+import io.metastore.node.kv.AmpleMemory;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.concurrent.TimeUnit;
@@ -29,8 +30,8 @@ final class GatewayStreamTest {
                 new GatewayHandler(
                         methods,
                         new GatewayLimits(100_000),
-                        bytes -> {},
-                        new MessageWork(bytes -> {}));
+                        AmpleMemory::open,
+                        new MessageWork(AmpleMemory::open));
         http = new HttpFixture(router -> router.route("/v3/*").handler(handler));
     }
 

@@ -11,6 +11,8 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.metastore.connection.turn.MessageWork;
 import io.metastore.http.HttpFixture;
+import io.metastore.node.kv.AmpleMemory;
+import io.metastore.node.kv.MessageMemory;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +35,7 @@ final class GatewayUnaryTest {
     private static final int MESSAGE_BYTES_MAX = 1000;
 
     private final StubKv kv = new StubKv();
-    private final AtomicLong held = new AtomicLong();
+    private final MessageMemory memory = AmpleMemory.create();
     private final AtomicLong heldMax = new AtomicLong();
     private final BlockingQueue<Metadata> metadata = new LinkedBlockingQueue<>();
     private HttpFixture http;
@@ -50,12 +52,14 @@ final class GatewayUnaryTest {
                                                 new GatewayHandler(
                                                         methods,
                                                         new GatewayLimits(MESSAGE_BYTES_MAX),
-                                                        this::hold,
-                                                        new MessageWork(this::hold))));
+                                                        this::open,
+                                                        new MessageWork(this::open))));
     }
 
-    private void hold(long bytes) {
-        heldMax.accumulateAndGet(held.addAndGet(bytes), Math::max);
+    /** The work on a response opens a reservation while the response holds its own. */
+    private MessageMemory.Reservation open() {
+        heldMax.accumulateAndGet(memory.usedBytes(), Math::max);
+        return memory.open();
     }
 
     @AfterEach
@@ -88,7 +92,7 @@ final class GatewayUnaryTest {
 
         assertThat(json(response).at("/kvs/0/value").binaryValue()).hasSize(size);
         assertThat(heldMax.get()).isGreaterThan(2 * size);
-        while (held.get() != 0) {
+        while (memory.usedBytes() != 0) {
             Thread.onSpinWait();
         }
     }

@@ -33,13 +33,14 @@ final class KvReaderTest {
     @Test
     void a_large_value_is_not_read_before_there_is_memory_for_it() {
         put("large", 100_000);
-        memory.hold(MEMORY_BYTES);
+        MessageMemory.Reservation others = memory.open();
+        others.resize(MEMORY_BYTES);
 
         CompletableFuture<RangeResponse> response = get("large");
         assertThat(response).isNotDone();
         assertThat(work).isEmpty();
 
-        memory.hold(-MEMORY_BYTES);
+        others.close();
         work.remove().run();
         assertThat(response.join().getKvs(0).getValue().size()).isEqualTo(100_000);
         assertThat(memory.usedBytes()).isZero();
@@ -48,7 +49,7 @@ final class KvReaderTest {
     @Test
     void a_small_value_is_read_in_any_case() {
         put("small", 100);
-        memory.hold(MEMORY_BYTES);
+        memory.open().resize(MEMORY_BYTES);
 
         assertThat(get("small")).isCompleted();
     }

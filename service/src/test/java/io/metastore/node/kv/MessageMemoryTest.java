@@ -20,19 +20,18 @@ final class MessageMemoryTest {
 
     private final class Client implements MessageMemory.Holder {
         private final String name;
-        private final long bytes;
+        private final MessageMemory.Reservation held = memory.open();
         private final long progressNanos = timer.nanoTime();
 
         Client(String name, long bytes) {
             this.name = name;
-            this.bytes = bytes;
             memory.add(this);
-            memory.hold(bytes);
+            held.resize(bytes);
         }
 
         @Override
         public long heldBytes() {
-            return bytes;
+            return held.bytes();
         }
 
         @Override
@@ -44,23 +43,51 @@ final class MessageMemoryTest {
         public void drop() {
             dropped.add(name);
             memory.remove(this);
-            memory.hold(-bytes);
+            held.close();
         }
     }
 
-    private CompletableFuture<Void> await(long bytes) {
+    private CompletableFuture<?> await(long bytes) {
         return memory.await(bytes).toCompletableFuture();
     }
 
     @Test
+    void the_memory_in_use_is_the_sum_of_the_open_reservations() {
+        MessageMemory.Reservation kept = memory.open();
+        MessageMemory.Reservation closed = memory.open();
+        kept.resize(900);
+        closed.resize(700);
+        kept.resize(400);
+        assertThat(memory.usedBytes()).isEqualTo(1100);
+
+        closed.close();
+        closed.close();
+        closed.resize(50);
+        closed.tryGrow(50, 1000);
+
+        assertThat(closed.bytes()).isZero();
+        assertThat(memory.usedBytes()).isEqualTo(400);
+    }
+
+    @Test
+    void an_owner_cannot_release_more_than_it_holds() {
+        memory.open().resize(500);
+        MessageMemory.Reservation own = memory.open();
+
+        assertThatThrownBy(() -> own.resize(-1)).isInstanceOf(IllegalArgumentException.class);
+        assertThat(memory.usedBytes()).isEqualTo(500);
+    }
+
+    @Test
     void what_does_not_fit_waits_in_order() {
-        assertThat(memory.tryHold(800, 1000)).isTrue();
-        assertThat(memory.tryHold(300, 1000)).isFalse();
-        CompletableFuture<Void> large = await(600);
-        CompletableFuture<Void> small = await(100);
+        MessageMemory.Reservation first = memory.open();
+        assertThat(first.tryGrow(800, 1000)).isTrue();
+        assertThat(first.tryGrow(300, 1000)).isFalse();
+        CompletableFuture<?> large = await(600);
+        CompletableFuture<?> small = await(100);
         assertThat(List.of(large, small)).noneMatch(CompletableFuture::isDone);
 
-        memory.hold(-500);
+        first.resize(300);
 
         assertThat(List.of(large, small)).allMatch(CompletableFuture::isDone);
         assertThat(memory.usedBytes()).isEqualTo(1000);
@@ -68,8 +95,8 @@ final class MessageMemoryTest {
 
     @Test
     void who_has_waited_too_long_is_refused() {
-        memory.hold(800);
-        CompletableFuture<Void> waiting = await(600);
+        memory.open().resize(800);
+        CompletableFuture<?> waiting = await(600);
 
         timer.passMillis(6_999);
         memory.tick();
@@ -117,7 +144,7 @@ final class MessageMemoryTest {
                         dropped.add("busy");
                     }
                 });
-        memory.hold(900);
+        memory.open().resize(900);
 
         memory.tick();
         memory.tick();

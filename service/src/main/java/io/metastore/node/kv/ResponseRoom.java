@@ -7,7 +7,7 @@ import io.metastore.mvcc.AnswerRoom;
  * The part of {@link MessageMemory} that one response takes while it is built and sent. It grows
  * with the response. Used by one thread after another; any thread may close it.
  */
-final class MemoryReservation implements AnswerRoom, AutoCloseable {
+final class ResponseRoom implements AnswerRoom, AutoCloseable {
     /** While it is sent, a response is in memory more than once: as objects and as bytes. */
     static final int COPIES = 3;
 
@@ -15,13 +15,13 @@ final class MemoryReservation implements AnswerRoom, AutoCloseable {
     static final long FREE_BYTES = 16 << 10;
 
     private final MessageMemory memory;
+    private final MessageMemory.Reservation held;
     private final EtcdError noRoom;
     private final long usedMax;
-    private long held;
     private long taken;
-    private boolean closed;
 
-    private MemoryReservation(MessageMemory memory, long held, EtcdError noRoom, long usedMax) {
+    private ResponseRoom(
+            MessageMemory memory, MessageMemory.Reservation held, EtcdError noRoom, long usedMax) {
         this.memory = memory;
         this.held = held;
         this.noRoom = noRoom;
@@ -34,20 +34,17 @@ final class MemoryReservation implements AnswerRoom, AutoCloseable {
      *
      * @param held memory that has been reserved for it already
      */
-    static MemoryReservation of(MessageMemory memory, long held) {
-        return new MemoryReservation(memory, held, EtcdError.TOO_MANY_REQUESTS, memory.bytesMax());
+    static ResponseRoom of(MessageMemory memory, MessageMemory.Reservation held) {
+        return new ResponseRoom(memory, held, EtcdError.TOO_MANY_REQUESTS, memory.bytesMax());
     }
 
     /**
      * For the response to a command that is carried out in any case. It may exceed the limit a
-     * little, because it is too late to wait.
+     * little, because it is too late to wait. It takes over the reservation.
      */
-    MemoryReservation forCommand() {
-        synchronized (this) {
-            closed = true;
-            long max = memory.bytesMax() + memory.bytesMax() / 4;
-            return new MemoryReservation(memory, held, EtcdError.ANSWER_TOO_LARGE, max);
-        }
+    ResponseRoom forCommand() {
+        long max = memory.bytesMax() + memory.bytesMax() / 4;
+        return new ResponseRoom(memory, held, EtcdError.ANSWER_TOO_LARGE, max);
     }
 
     @Override
@@ -56,18 +53,15 @@ final class MemoryReservation implements AnswerRoom, AutoCloseable {
         if (taken > memory.bytesMax()) {
             throw EtcdError.ANSWER_TOO_LARGE.exception();
         }
-        long missing = taken - held - FREE_BYTES;
-        if (missing > 0 && !closed) {
-            // Grows in larger and larger steps, so that a large response does not reserve each
-            // part.
-            long more = Math.max(missing, Math.min(held, memory.bytesMax() - held));
-            if (!memory.tryHold(more, usedMax)) {
-                more = missing;
-                if (!memory.tryHold(more, usedMax)) {
-                    throw noRoom.exception();
-                }
-            }
-            held += more;
+        long has = held.bytes();
+        long missing = taken - has - FREE_BYTES;
+        if (missing <= 0) {
+            return;
+        }
+        // Grows in larger and larger steps, so that a large response does not reserve each part.
+        long step = Math.max(missing, Math.min(has, memory.bytesMax() - has));
+        if (!held.tryGrow(step, usedMax) && !held.tryGrow(missing, usedMax)) {
+            throw noRoom.exception();
         }
     }
 
@@ -78,12 +72,7 @@ final class MemoryReservation implements AnswerRoom, AutoCloseable {
 
     /** Gives everything back. */
     @Override
-    public synchronized void close() {
-        if (!closed) {
-            closed = true;
-            if (held > 0) {
-                memory.hold(-held);
-            }
-        }
+    public void close() {
+        held.close();
     }
 }
