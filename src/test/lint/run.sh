@@ -1,7 +1,17 @@
 #!/usr/bin/env bash
-# Runs ShellCheck, gofmt, go vet and ESLint on the files that are newer than these checks. The compiler lints Java.
+# Checks the files that are newer than these checks. Linters see all of them; type checkers see those that are not tests.
 #
-# Needs the history of the repository, Go and Node.js. Installs ShellCheck with apt if there is none and the user is root.
+# usage: run.sh [java|javascript|shell|python|go]...
+#
+#                linter                    type checker
+#   java         Error Prone's warnings    NullAway
+#   javascript   ESLint                    tsc --strict
+#   shell        ShellCheck
+#   python       ruff                      mypy --strict
+#   go           gofmt, go vet
+#
+# Needs the history of the repository, the classes and class paths that ./mvnw verify leaves, Go, Node.js and Python.
+# Installs the checkers when a file needs them; ShellCheck with apt, if there is none and the user is root.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 # shellcheck source=/dev/null
@@ -10,20 +20,178 @@ cd "$here/../../.."
 
 # The files of this commit are exempt, also after a move.
 exempt=639ab56f
+tests='(^|/)src/test/'
+python_checkers=(ruff==0.17.5 mypy==2.4.1)
+cache=${XDG_CACHE_HOME:-$HOME/.cache}/metastore/lint
+
+# Git recognises a move by similar content. Following it commit by commit also finds a file that was rewritten later.
+list_new_files() {
+    local moves=(--name-status --find-renames -l0 --diff-filter=R)
+    {
+        git ls-tree -r --name-only "$exempt" | sed 's/^/exempt\t/'
+        git log --reverse --topo-order --format= "${moves[@]}" "$exempt..HEAD"
+        git diff "${moves[@]}" HEAD
+        git diff "${moves[@]}" "$exempt"
+        git ls-files --deleted | sed 's/^/exempt\t/'
+        git ls-files --cached --others --exclude-standard | sed 's/^/present\t/'
+    } | awk -F '\t' '
+        $1 == "exempt" { exempt[$2] }
+        $1 ~ /^R/ && $2 in exempt { exempt[$3] }
+        $1 == "present" && !($2 in exempt) { print $2 }'
+}
+
+# new_files PATTERN [EXCEPT]
+new_files() { awk -v wanted="$1" -v except="${2:-^$}" '$0 ~ wanted && $0 !~ except' "$work/new"; }
+
+# compile NAME OPTIONS: compiles the files that $work/NAME lists against the built classes of all modules. Any
+# output is a failure; with -Werror, Error Prone would stop at the first file that has a warning.
+compile() {
+    [[ -s $work/$1 ]] || return 0
+    local opens
+    mapfile -t opens < <(sed -n 's/^--add/-J&/p' .mvn/jvm.config)
+    javac "${opens[@]}" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -encoding UTF-8 -proc:none -implicit:none \
+        -Xmaxwarns 1000 -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true \
+        -processorpath "$(<"$plugins")" "-Xplugin:ErrorProne $2" -d "$work/$1.classes" "@$work/class-path" "@$work/$1" \
+        2>&1 | sed '/^Note: /d' | (! grep '')
+}
+
+check_java() {
+    # Microbenchmarks are compiled only in a profile of their own.
+    new_files '[.]java$' "$tests|/src/jmh/" >"$work/source"
+    new_files "$tests.*[.]java$" >"$work/tests"
+
+    plugins=$cache/plugins-$({ cat "$here/checkers.xml"; grep '<error-prone.version>' pom.xml; } | git hash-object --stdin)
+    [[ -s $plugins && -f $(cut -d : -f 1 "$plugins") ]] ||
+        retry ./mvnw -q -B -f "$here/checkers.xml" dependency:build-classpath "-Dmdep.outputFile=$plugins"
+
+    local module classes=() libraries=()
+    for module in $(git ls-files '*/pom.xml' | xargs dirname); do
+        if [[ -f $module/target/test.cp ]]; then
+            classes+=("$module/target/classes" "$module/target/test-classes")
+            libraries+=("$module/target/test.cp")
+        elif grep -q "^$module/" "$work/source" "$work/tests"; then
+            echo "$module is not built: ./mvnw verify -DskipTests" >&2
+            return 1
+        fi
+    done
+    {
+        printf -- '-cp "'
+        printf '%s:' "${classes[@]}"
+        awk -v RS='[:\n]' 'NF && !seen[$0]++ { printf "%s%s", colon, $0; colon = ":" }' "${libraries[@]}"
+        echo '"'
+    } >"$work/class-path"
+
+    local status=0
+    compile tests '-XepCompilingTestOnlyCode -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true' >"$work/tests.log" 2>&1 &
+    local beside=$!
+    compile source '-XepOpt:NullAway:AnnotatedPackages=io.metastore' || status=1
+    wait "$beside" || status=1
+    cat "$work/tests.log"
+    return "$status"
+}
+
+install_packages() (
+    cd "$1"
+    cmp -s package-lock.json node_modules/.tested-lock && return
+    retry npm ci --no-audit --no-fund --silent
+    cp package-lock.json node_modules/.tested-lock
+)
+
+check_javascript() {
+    local status=0 console=src/test/console
+    install_packages "$here"
+    new_files '[.]m?js$' | xargs -r "$here/node_modules/.bin/eslint" --config "$here/eslint.config.js" || status=1
+
+    new_files '[.]m?js$' "$tests" >"$work/typed"
+    [[ -s $work/typed ]] || return "$status"
+    install_packages "$console"
+    printf '{"extends": "%s", "compilerOptions": {"strict": true}, "include": [], "files": [%s]}' \
+        "$PWD/$console/tsconfig.json" "$(sed "s|.*|\"$PWD/&\"|" "$work/typed" | paste -sd ,)" >"$work/tsconfig.json"
+    # It also reports on the exempt files that these import, and then ends with 1 or 2. Indented lines continue a report.
+    "$console/node_modules/.bin/tsc" --project "$work/tsconfig.json" --pretty false >"$work/tsc" ||
+        grep -q 'error TS' "$work/tsc" || status=1
+    awk -F '(' 'NR == FNR { typed[$0]; next }
+        /^[^ ]/ { shown = $1 in typed || $1 !~ /[.]m?js$/ }
+        shown { print; found = 1 }
+        END { exit found }' "$work/typed" "$work/tsc" || status=1
+    return "$status"
+}
+
+check_shell() {
+    if ! command -v shellcheck >/dev/null; then
+        [[ $(id -u) == 0 ]] || { echo "the linters need shellcheck" >&2; return 1; }
+        retry apt-get -qq update
+        retry apt-get -qq install -y shellcheck >/dev/null
+    fi
+    scripts sh '(ba|da)?sh' | xargs -r shellcheck --external-sources --source-path=SCRIPTDIR
+}
+
+# scripts EXTENSION INTERPRETER: the new files that have the extension or name the interpreter in their first line.
+scripts() {
+    local file line first="^#!.*[/ ]$2( |$)"
+    while read -r file; do
+        line=
+        [[ ! -f $file ]] || read -r -n 100 line <"$file" || true
+        if [[ $file == *.$1 || $line =~ $first ]]; then echo "$file"; fi
+    done <"$work/new"
+}
+
+check_python() {
+    scripts py 'python3?' >"$work/scripts"
+    [[ -s $work/scripts ]] || return 0
+    local status=0 tools
+    tools=$cache/python$(printf -- '-%s' "${python_checkers[@]//==/-}")
+    if [[ ! -x $tools/bin/mypy || ! -x $tools/bin/ruff ]]; then
+        python3 -m venv "$tools"
+        retry "$tools/bin/pip" -q install "${python_checkers[@]}"
+    fi
+    xargs "$tools/bin/ruff" check --quiet --isolated --no-cache <"$work/scripts" || status=1
+    awk -v tests="$tests" '$0 !~ tests' "$work/scripts" | xargs -r "$tools/bin/mypy" --strict --scripts-are-modules \
+        --follow-imports=silent --no-error-summary --cache-dir "$tools/cache" || status=1
+    return "$status"
+}
+
+check_go() {
+    local status=0 directory
+    new_files '[.]go$' >"$work/packages"
+    xargs -r gofmt -d <"$work/packages" | (! grep .) || status=1
+    for directory in $(xargs -r dirname <"$work/packages" | sort -u); do
+        (cd "$directory" && retry go mod download)
+        # It judges whole packages. Only its findings in exempt files are dropped, not its other errors.
+        go -C "$directory" vet . 2>&1 | awk -F : -v directory="$directory" 'NR == FNR { new[$0]; next }
+            { sub(/^[.]\//, "") }
+            /^#/ || $1 ~ /^[^ ]+[.]go$/ && !(directory "/" $1 in new) { next }
+            { print directory ": " $0 }' "$work/packages" - | tee "$work/vet" || true
+        [[ ! -s $work/vet ]] || status=1
+    done
+    return "$status"
+}
+
+languages=("$@")
+(($#)) || languages=(java javascript shell python go)
 git cat-file -e "$exempt" 2>/dev/null || { echo "the linters need the history: git fetch --unshallow" >&2; exit 1; }
-new_files() { git diff --name-only --diff-filter=A --find-renames -l0 "$exempt" | grep -E "$1" || true; }
+mkdir -p "$cache"
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+list_new_files >"$work/new"
 
-if ! command -v shellcheck >/dev/null; then
-    [[ $(id -u) == 0 ]] || { echo "the linters need shellcheck" >&2; exit 1; }
-    retry apt-get -qq update
-    retry apt-get -qq install -y shellcheck >/dev/null
-fi
-new_files '\.sh$' | xargs -r shellcheck --external-sources --source-path=SCRIPTDIR
-
-new_files '\.go$' | xargs -r gofmt -d | (! grep .)
-for directory in $(new_files '\.go$' | xargs -r dirname | sort -u); do
-    (cd "$directory" && retry go mod download && go vet .)
+checks=()
+for language in "${languages[@]}"; do
+    case $language in
+        java) check_java ;;
+        javascript) check_javascript ;;
+        shell) check_shell ;;
+        python) check_python ;;
+        go) check_go ;;
+        *) echo "usage: run.sh [java|javascript|shell|python|go]..." && false ;;
+    esac >"$work/$language.log" 2>&1 &
+    checks+=($!)
 done
-
-[[ -d $here/node_modules ]] || (cd "$here" && retry npm ci --no-audit --no-fund --silent)
-new_files '\.js$' | xargs -r "$here/node_modules/.bin/eslint" --config "$here/eslint.config.js"
+failed=0
+for i in "${!languages[@]}"; do
+    verdict=passed
+    wait "${checks[i]}" || verdict=FAILED failed=1
+    cat "$work/${languages[i]}.log"
+    echo "${languages[i]}: $verdict"
+done
+exit "$failed"

@@ -26,9 +26,9 @@ public final class PrivateFiles {
     /** Creates a directory, unless it exists. Missing parents get the usual permissions. */
     public static Path createDirectory(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
-            Path absolute = directory.toAbsolutePath().normalize();
-            if (!Files.isDirectory(absolute.getParent())) {
-                Files.createDirectories(absolute.getParent());
+            Path parent = directory.toAbsolutePath().normalize().getParent();
+            if (parent != null && !Files.isDirectory(parent)) {
+                Files.createDirectories(parent);
             }
             Files.createDirectories(directory, permissions(directory, "rwx------"));
         }

@@ -61,6 +61,7 @@ public final class SrvRecords {
     }
 
     /** Asks the provider for DNS itself, because Quarkus turns off JNDI as a whole in a member. */
+    @SuppressWarnings("JdkObsolete") // JNDI takes a Hashtable.
     private static DirContext nameServers() throws NamingException {
         Hashtable<String, String> settings = new Hashtable<>();
         settings.put(Context.PROVIDER_URL, System.getProperty(SERVER, "dns:"));

@@ -3,14 +3,23 @@ import {t} from '../../i18n/text.js';
 import {Notice} from '../../parts/controls.js';
 import {rich} from '../../parts/rich-text.js';
 
-/** MetaStore's version of a member, and that of etcd. Programs of level 0 do not tell the first. */
+/**
+ * MetaStore's version of a member, and that of etcd. Programs of level 0 do not tell the first.
+ *
+ * @param {{program?: {version: string}, version: string}} state
+ */
 export const versionOf = ({program, version}) =>
   t('members.version', {version: program?.version || t('members.versionUnknown'), etcd: version});
 
-/** Says that an upgrade is not finished, and what is next. */
+/**
+ * Says that an upgrade is not finished, and what is next.
+ *
+ * @typedef {{id: string, name: string, state?: {program: {highestLevel: number}}}} Member
+ * @param {{cluster: {members: Member[], level: number, targetLevel: number}}} status
+ */
 export function Upgrade({cluster: {members, level, targetLevel}}) {
   if (!(targetLevel > level)) return null;
-  const names = members.filter(({state}) => !(state?.program.highestLevel >= targetLevel))
+  const names = members.filter(({state}) => (state?.program.highestLevel ?? 0) < targetLevel)
     .map(member => member.name || member.id).join(', ');
   const command = html`<code>metastore upgrade finish</code>`;
   return html`<${Notice} title=${t('members.upgrade', {level, targetLevel})}>

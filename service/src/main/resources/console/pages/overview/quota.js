@@ -4,6 +4,7 @@ const WARNING_PERCENT = 80;
 /**
  * How much of the quota the fullest member uses, in percent; 0 while that is no reason to warn. Pure.
  *
+ * @param {{member: {dataBytes: number, quotaBytes: number}, cluster: {members: {state?: {dataBytes: number}}[]}}} status
  * @returns {number}
  */
 export function percentNearQuota(status) {

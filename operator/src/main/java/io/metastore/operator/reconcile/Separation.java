@@ -28,8 +28,9 @@ record Separation(String status, String reason, String message) {
             new Separation("True", "OwnClients", "only certificates for this cluster are accepted");
 
     /**
+     * Returns nothing for a cluster without TLS.
+     *
      * @param unnamed the secrets whose certificate does not name the cluster
-     * @return empty without TLS
      */
     static Optional<Separation> of(
             MetaStoreCluster cluster, Supplier<List<String>> unnamed, Instant now) {

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,7 +156,7 @@ abstract class ReconcilerFixture {
         return client.apps().statefulSets().inNamespace("team").withName("demo").get();
     }
 
-    TreeSet<Integer> pods() {
+    SortedSet<Integer> pods() {
         var ordinals = new TreeSet<Integer>();
         for (Pod pod : client.pods().inNamespace("team").list().getItems()) {
             Observations.ordinal(pod.getMetadata().getName(), "demo").ifPresent(ordinals::add);

@@ -10,7 +10,8 @@ public final class UpgradeRejectedException extends RuntimeException {
 
     /** For the audit log. */
     @Override
+    @SuppressWarnings("OverrideThrowableToString")
     public String toString() {
-        return getMessage();
+        return String.valueOf(getMessage());
     }
 }
