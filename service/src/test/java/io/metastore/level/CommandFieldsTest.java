@@ -66,6 +66,7 @@ final class CommandFieldsTest {
     }
 
     @Test
+    @SuppressWarnings("EnumOrdinal")
     void levels_are_numbered_without_a_gap() {
         assertThat(Level.values()).allMatch(level -> level.number() == level.ordinal());
     }
