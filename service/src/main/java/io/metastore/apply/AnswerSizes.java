@@ -15,19 +15,20 @@ import java.util.List;
  * log, every member applies it, and it is too late to reject it.
  */
 public final class AnswerSizes {
+    /** What a range counts as: more keys than fit into any response. */
+    private static final long ANY_NUMBER = Integer.MAX_VALUE;
+
     private AnswerSizes() {}
 
-    /** The maximum number of keys in the response; -1 if there is no maximum. */
-    public static int keysMax(TxnRequest txn) {
-        int success = keysMax(txn.getSuccessList());
-        int failure = keysMax(txn.getFailureList());
-        return success < 0 || failure < 0 ? -1 : Math.max(success, failure);
+    /** The maximum number of keys in the response. */
+    public static long keysMax(TxnRequest txn) {
+        return Math.max(keysMax(txn.getSuccessList()), keysMax(txn.getFailureList()));
     }
 
-    private static int keysMax(List<RequestOp> ops) {
-        int keys = 0;
+    private static long keysMax(List<RequestOp> ops) {
+        long keys = 0;
         for (RequestOp op : ops) {
-            int more =
+            keys +=
                     switch (op.getRequestCase()) {
                         case REQUEST_RANGE -> keysMax(op.getRequestRange());
                         case REQUEST_PUT -> op.getRequestPut().getPrevKv() ? 1 : 0;
@@ -35,27 +36,23 @@ public final class AnswerSizes {
                         case REQUEST_TXN -> keysMax(op.getRequestTxn());
                         case REQUEST_NOT_SET -> 0;
                     };
-            if (more < 0) {
-                return -1;
-            }
-            keys += more;
         }
         return keys;
     }
 
-    private static int keysMax(RangeRequest range) {
+    private static long keysMax(RangeRequest range) {
         if (range.getCountOnly()) {
             return 0;
         }
-        return range.getRangeEnd().isEmpty() ? 1 : -1;
+        return range.getRangeEnd().isEmpty() ? 1 : ANY_NUMBER;
     }
 
-    /** The maximum number of keys in the response to a deletion; -1 if there is no maximum. */
-    public static int keysMax(DeleteRangeRequest deletion) {
+    /** The maximum number of keys in the response to a deletion. */
+    public static long keysMax(DeleteRangeRequest deletion) {
         if (!deletion.getPrevKv()) {
             return 0;
         }
-        return deletion.getRangeEnd().isEmpty() ? 1 : -1;
+        return deletion.getRangeEnd().isEmpty() ? 1 : ANY_NUMBER;
     }
 
     /** Reserves the memory that the response to a txn needs on the present state. */

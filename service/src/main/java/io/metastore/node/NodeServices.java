@@ -1,8 +1,8 @@
 package io.metastore.node;
 
 import io.metastore.lease.LeaseStore;
-import io.metastore.node.access.AccessEnforcer;
 import io.metastore.node.access.AuditTrail;
+import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.admission.Admission;
 import io.metastore.node.browse.BrowseService;
@@ -96,14 +96,14 @@ public final class NodeServices {
 
     private static Callers callers(Node node) {
         Stores stores = node.stores;
-        AccessEnforcer access =
-                new AccessEnforcer(
+        Caller.Rules rules =
+                new Caller.Rules(
                         node.gate,
                         stores.auth()::state,
                         (lease, from) -> LeaseStore.attachedKey(stores.engine(), lease, from),
                         node.replication.reads()::linearizable);
         return new Callers(
-                access,
+                rules,
                 node.authentication().signIn(),
                 new AuditTrail(
                         node.environment.events().auditLog(), node.environment.wallMillis()));

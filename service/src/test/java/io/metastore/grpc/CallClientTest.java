@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.auth.AuthState;
 import io.metastore.grpc.interceptor.Presented;
-import io.metastore.node.access.AccessEnforcer;
 import io.metastore.node.access.AuditTrail;
+import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class CallClientTest {
     private static final Callers CALLERS =
             new Callers(
-                    new AccessEnforcer(
+                    new Caller.Rules(
                             () -> AuthState.OFF,
                             (lease, from) -> null,
                             executor -> CompletableFuture.completedFuture(null)),

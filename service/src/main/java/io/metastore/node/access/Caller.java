@@ -3,44 +3,78 @@ package io.metastore.node.access;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
+import io.metastore.api.EtcdException;
+import io.metastore.auth.AuthState;
+import io.metastore.auth.LeaseKeys;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
 import io.metastore.mvcc.row.KeyRange;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client behind a request, and the executor on which it expects the response. Services ask it
- * whether it may do what it requests. {@link Callers} creates it for each request.
+ * The client behind a request, and the executor on which it expects the response. {@link Callers}
+ * creates it for each request. Any thread.
+ *
+ * <p>Services run their operations through it, so every way into the member has the same rules:
+ *
+ * <ol>
+ *   <li>{@link MemberGate} says whether this member serves such a request now.
+ *   <li>{@link PermissionCheck} says whether the user may do it, unless authentication is off.
+ *   <li>{@link AuditTrail} records changes and refusals.
+ * </ol>
  */
 public final class Caller implements Executor {
+    /**
+     * What the requests of all callers are judged by.
+     *
+     * @param users returns the users and roles in the applied state
+     * @param upToDate completes when the applied state contains all earlier changes
+     */
+    public record Rules(
+            MemberGate gate,
+            Supplier<AuthState> users,
+            LeaseKeys leaseKeys,
+            Function<Executor, CompletionStage<Void>> upToDate) {
+        /** Permits everything. */
+        static final Rules NONE =
+                new Rules(
+                        () -> AuthState.OFF,
+                        (lease, from) -> null,
+                        executor -> CompletableFuture.completedFuture(null));
+
+        /** For a member that admits every kind of request. */
+        public Rules(
+                Supplier<AuthState> users,
+                LeaseKeys leaseKeys,
+                Function<Executor, CompletionStage<Void>> upToDate) {
+            this(MemberGate.OPEN, users, leaseKeys, upToDate);
+        }
+    }
+
     private final Principal principal;
     private final Origin origin;
     private final Executor executor;
-    private final AccessEnforcer access;
+    private final Rules rules;
     private final AuditTrail trail;
 
-    Caller(
-            Principal principal,
-            Origin origin,
-            Executor executor,
-            AccessEnforcer access,
-            AuditTrail trail) {
+    Caller(Principal principal, Origin origin, Executor executor, Rules rules, AuditTrail trail) {
         this.principal = principal;
         this.origin = origin;
         this.executor = executor;
-        this.access = access;
+        this.rules = rules;
         this.trail = trail;
     }
 
     /** The member itself, which may do everything. */
     public static Caller ofMember(Executor executor) {
-        return new Caller(
-                Principal.MEMBER, Origin.MEMBER, executor, AccessEnforcer.OFF, AuditTrail.OFF);
+        return new Caller(Principal.MEMBER, Origin.MEMBER, executor, Rules.NONE, AuditTrail.OFF);
     }
 
     /**
@@ -51,7 +85,7 @@ public final class Caller implements Executor {
         Principal established = principal.established();
         return established.equals(principal)
                 ? this
-                : new Caller(established, origin, executor, access, trail);
+                : new Caller(established, origin, executor, rules, trail);
     }
 
     public Principal principal() {
@@ -78,7 +112,8 @@ public final class Caller implements Executor {
             Message request,
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> change) {
-        return run(request, true, () -> access.permitted(this, permission, change));
+        RequestKind kind = RequestKind.ofChange(request);
+        return trail.record(this, request, true, () -> run(kind, permission, change));
     }
 
     /**
@@ -92,7 +127,8 @@ public final class Caller implements Executor {
             Message request,
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> operation) {
-        return run(request, false, () -> access.permitted(this, permission, operation));
+        RequestKind kind = RequestKind.ofRead(request);
+        return trail.record(this, request, false, () -> run(kind, permission, operation));
     }
 
     /** Runs an operation that changes nothing and is only for the role root. */
@@ -112,19 +148,54 @@ public final class Caller implements Executor {
             Message request,
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> read) {
-        return run(request, false, () -> access.reading(this, permission, read));
+        RequestKind kind = RequestKind.ofRead(request);
+        return trail.record(this, request, false, () -> read(kind, permission, read));
     }
 
     private <T> CompletionStage<T> run(
-            Message request, boolean change, Supplier<CompletionStage<T>> operation) {
-        return trail.record(
-                this,
-                request,
-                change,
-                () -> {
-                    admit(change ? RequestKind.ofChange(request) : RequestKind.ofRead(request));
-                    return operation.get();
-                });
+            RequestKind kind,
+            Consumer<PermissionCheck> permission,
+            Supplier<CompletionStage<T>> operation) {
+        admit(kind);
+        if (refusal(permission) == null) {
+            return operation.get();
+        }
+        // Another member may already have granted the permission.
+        return rules.upToDate()
+                .apply(executor)
+                .thenRun(() -> check(rules.users().get(), permission))
+                .thenCompose(permitted -> operation.get());
+    }
+
+    private <T> CompletionStage<T> read(
+            RequestKind kind,
+            Consumer<PermissionCheck> permission,
+            Supplier<CompletionStage<T>> read) {
+        admit(kind);
+        AuthState before = rules.users().get();
+        if (!before.isEnabled()) {
+            return read.get();
+        }
+        check(before, permission);
+        return read.get()
+                .thenApply(
+                        response -> {
+                            AuthState after = rules.users().get();
+                            if (after != before) {
+                                check(after, permission);
+                            }
+                            return response;
+                        });
+    }
+
+    private void check(AuthState users, Consumer<PermissionCheck> permission) {
+        if (users.isEnabled()) {
+            permission.accept(permissions(users));
+        }
+    }
+
+    private PermissionCheck permissions(AuthState users) {
+        return new PermissionCheck(users, principal.author(), rules.leaseKeys());
     }
 
     /**
@@ -132,16 +203,17 @@ public final class Caller implements Executor {
      * methods that run an operation do this themselves.
      */
     public void admit(RequestKind kind) {
-        access.gate().admit(kind);
+        rules.gate().admit(kind);
     }
 
     /**
      * The parts of a range that this caller may read, ascending.
      *
-     * @throws io.metastore.api.EtcdException if the caller must sign in first
+     * @throws EtcdException if the caller must sign in first
      */
     public List<KeyRange> readable(KeyRange range) {
-        return access.readable(this, range);
+        AuthState users = rules.users().get();
+        return users.isEnabled() ? permissions(users).readable(range) : List.of(range);
     }
 
     /** Whether this caller may read a key. */
@@ -156,7 +228,12 @@ public final class Caller implements Executor {
 
     /** Why this caller lacks a permission in the applied state; null if it has it. */
     public @Nullable EtcdError refusal(Consumer<PermissionCheck> permission) {
-        return access.refusal(this, permission);
+        try {
+            check(rules.users().get(), permission);
+            return null;
+        } catch (EtcdException e) {
+            return e.error();
+        }
     }
 
     /** Completes a command with its author, whose permissions are checked when it is applied. */

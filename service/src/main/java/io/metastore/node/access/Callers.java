@@ -10,19 +10,19 @@ import java.util.concurrent.Executor;
  * the permissions. Any thread; never blocks.
  */
 public final class Callers {
-    private final AccessEnforcer access;
+    private final Caller.Rules rules;
     private final Authenticator authenticator;
     private final AuditTrail trail;
 
-    public Callers(AccessEnforcer access, Authenticator authenticator, AuditTrail trail) {
-        this.access = access;
+    public Callers(Caller.Rules rules, Authenticator authenticator, AuditTrail trail) {
+        this.rules = rules;
         this.authenticator = authenticator;
         this.trail = trail;
     }
 
     /** Which requests this member serves now. */
     public MemberGate gate() {
-        return access.gate();
+        return rules.gate();
     }
 
     /**
@@ -30,7 +30,7 @@ public final class Callers {
      * credentials need not be read.
      */
     public boolean mustSignIn() {
-        return gate().isRecovering() || access.isOn();
+        return gate().isRecovering() || rules.users().get().isEnabled();
     }
 
     /**
@@ -43,7 +43,7 @@ public final class Callers {
 
     /** A client without credentials. It may do everything as long as authentication is off. */
     public Caller anonymous(Origin origin, Executor executor) {
-        return new Caller(Principal.ANONYMOUS, origin, executor, access, trail);
+        return new Caller(Principal.ANONYMOUS, origin, executor, rules, trail);
     }
 
     /**
@@ -67,6 +67,6 @@ public final class Callers {
                                 trail.recordRefusal(origin, credentials.claimedUser(), failure);
                             }
                         })
-                .thenApply(principal -> new Caller(principal, origin, executor, access, trail));
+                .thenApply(principal -> new Caller(principal, origin, executor, rules, trail));
     }
 }

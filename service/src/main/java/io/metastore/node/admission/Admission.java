@@ -7,7 +7,6 @@ import io.metastore.node.disk.LeaderDiskStatus;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects writes for which there is no space: on this member's disk, on the leader's disk or in the
@@ -29,13 +28,15 @@ public final class Admission {
      *
      * @param costBytes what it may add to the state; 0 if it adds nothing
      * @param executor where a rejected write fails, if that takes time
-     * @return a stage that fails with NO_SPACE, or null if the write may continue
+     * @return is complete on return if the write may continue; fails with NO_SPACE otherwise
      */
-    public <T> @Nullable CompletionStage<T> reject(long costBytes, Executor executor) {
+    public CompletionStage<Void> admit(long costBytes, Executor executor) {
         if (isTooFull(disk.level(), costBytes) || isTooFull(leaderDisk.level(), costBytes)) {
             return CompletableFuture.failedFuture(EtcdError.NO_SPACE.exception());
         }
-        return quota.fits(costBytes) ? null : quota.reject(executor);
+        return quota.fits(costBytes)
+                ? CompletableFuture.completedFuture(null)
+                : quota.reject(executor);
     }
 
     private static boolean isTooFull(Level level, long costBytes) {

@@ -18,7 +18,6 @@ import io.metastore.node.access.Caller;
 import io.metastore.node.access.RequestKind;
 import io.metastore.node.admission.Admission;
 import io.metastore.node.replication.LinearizableReads;
-import io.metastore.node.runtime.Failures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -26,7 +25,7 @@ import java.util.function.Supplier;
 
 /**
  * Reads and writes keys. Stages complete on the caller's executor with the response or an {@code
- * EtcdException}. Any thread.
+ * EtcdException}. A write is admitted, checked, permitted and proposed, in this order. Any thread.
  */
 public final class KvService {
     private final KvReader reader;
@@ -49,80 +48,53 @@ public final class KvService {
     }
 
     public CompletionStage<RangeResponse> range(RangeRequest request, Caller caller) {
-        return checked(
-                () -> KvChecks.range(request),
-                () ->
-                        read(
-                                request,
-                                request.getSerializable(),
-                                check -> check.range(request),
-                                () -> reader.range(request, caller.executor()),
-                                caller));
+        Consumer<PermissionCheck> permission = check -> check.range(request);
+        Supplier<CompletionStage<RangeResponse>> read =
+                () -> reader.range(request, caller.executor());
+        return checked(() -> KvChecks.range(request))
+                .thenCompose(valid -> upToDate(request, request.getSerializable(), caller))
+                .thenCompose(point -> caller.reading(request, permission, read));
     }
 
     /** Opens a range to be read in pieces, all at one revision. */
     public CompletionStage<RangePieces> rangeStream(RangeRequest request, Caller caller) {
-        return checked(
-                () -> KvChecks.rangeStream(request),
-                () ->
-                        SortedPieces.isWanted(request)
-                                ? range(request, caller)
-                                        .thenApply(
-                                                whole ->
-                                                        new SortedPieces(
-                                                                whole, limits.requestBytesMax()))
-                                : read(
-                                        request,
-                                        request.getSerializable(),
-                                        check -> check.range(request),
-                                        () -> open(request),
-                                        caller));
-    }
-
-    private CompletionStage<RangePieces> open(RangeRequest request) {
-        return CompletableFuture.completedFuture(reader.open(request, limits.requestBytesMax()));
+        CompletionStage<Void> checked = checked(() -> KvChecks.rangeStream(request));
+        if (SortedPieces.isWanted(request)) {
+            return checked.thenCompose(valid -> range(request, caller))
+                    .thenApply(whole -> new SortedPieces(whole, limits.requestBytesMax()));
+        }
+        return checked.thenCompose(valid -> upToDate(request, request.getSerializable(), caller))
+                .thenCompose(point -> open(request, caller));
     }
 
     public CompletionStage<PutResponse> put(PutRequest request, Caller caller) {
-        CompletionStage<PutResponse> rejected =
-                admission.reject(RequestCosts.put(request), caller.executor());
-        return rejected != null
-                ? rejected
-                : checked(
-                        () -> KvChecks.put(request),
-                        () ->
-                                caller.changing(
-                                        request,
-                                        check -> check.put(request),
-                                        () -> writer.put(request, caller)));
+        Consumer<PermissionCheck> permission = check -> check.put(request);
+        Supplier<CompletionStage<PutResponse>> write = () -> writer.put(request, caller);
+        return admission
+                .admit(RequestCosts.put(request), caller.executor())
+                .thenRun(() -> KvChecks.put(request))
+                .thenCompose(valid -> caller.changing(request, permission, write));
     }
 
     public CompletionStage<DeleteRangeResponse> deleteRange(
             DeleteRangeRequest request, Caller caller) {
-        CompletionStage<DeleteRangeResponse> rejected = admission.reject(0, caller.executor());
-        return rejected != null
-                ? rejected
-                : checked(
-                        () -> KvChecks.deleteRange(request),
-                        () ->
-                                caller.changing(
-                                        request,
-                                        check -> check.deleteRange(request),
-                                        () -> writer.deleteRange(request, caller)));
+        Consumer<PermissionCheck> permission = check -> check.deleteRange(request);
+        Supplier<CompletionStage<DeleteRangeResponse>> write =
+                () -> writer.deleteRange(request, caller);
+        return admission
+                .admit(0, caller.executor())
+                .thenRun(() -> KvChecks.deleteRange(request))
+                .thenCompose(valid -> caller.changing(request, permission, write));
     }
 
     public CompletionStage<TxnResponse> txn(TxnRequest request, Caller caller) {
-        return TxnReads.isReadOnly(request)
-                ? checked(
-                        () -> TxnChecks.txn(request, limits.txnOpsMax()),
-                        () ->
-                                read(
-                                        request,
-                                        TxnReads.isSerializable(request),
-                                        check -> check.txn(request),
-                                        () -> reader.txn(request, caller.executor()),
-                                        caller))
-                : write(request, () -> writer.txn(request, caller), caller);
+        if (!TxnReads.isReadOnly(request)) {
+            return write(request, () -> writer.txn(request, caller), caller);
+        }
+        Supplier<CompletionStage<TxnResponse>> read = () -> reader.txn(request, caller.executor());
+        return checked(() -> TxnChecks.txn(request, limits.txnOpsMax()))
+                .thenCompose(valid -> upToDate(request, TxnReads.isSerializable(request), caller))
+                .thenCompose(point -> caller.reading(request, check -> check.txn(request), read));
     }
 
     /** Carries out a txn that its client may have sent before. */
@@ -133,37 +105,33 @@ public final class KvService {
 
     private <T> CompletionStage<T> write(
             TxnRequest request, Supplier<CompletionStage<T>> write, Caller caller) {
-        CompletionStage<T> rejected =
-                admission.reject(RequestCosts.txn(request), caller.executor());
-        return rejected != null
-                ? rejected
-                : checked(
-                        () -> TxnChecks.txn(request, limits.txnOpsMax()),
-                        () -> caller.changing(request, check -> check.txn(request), write));
+        Consumer<PermissionCheck> permission = check -> check.txn(request);
+        return admission
+                .admit(RequestCosts.txn(request), caller.executor())
+                .thenRun(() -> TxnChecks.txn(request, limits.txnOpsMax()))
+                .thenCompose(valid -> caller.changing(request, permission, write));
     }
 
-    /** Begins an operation if the request is valid. */
-    private static <T> CompletionStage<T> checked(
-            Runnable check, Supplier<CompletionStage<T>> operation) {
-        return Failures.inStage(
-                () -> {
-                    check.run();
-                    return operation.get();
-                });
+    private CompletionStage<RangePieces> open(RangeRequest request, Caller caller) {
+        return caller.reading(
+                request,
+                check -> check.range(request),
+                () ->
+                        CompletableFuture.completedFuture(
+                                reader.open(request, limits.requestBytesMax())));
     }
 
-    private <T> CompletionStage<T> read(
-            Message request,
-            boolean serializable,
-            Consumer<PermissionCheck> permission,
-            Supplier<CompletionStage<T>> read,
-            Caller caller) {
+    /** Fails with what the check throws. */
+    private static CompletionStage<Void> checked(Runnable check) {
+        return CompletableFuture.completedFuture(null).thenRun(check);
+    }
+
+    /** Completes when the applied state is recent enough for a read. */
+    private CompletionStage<Void> upToDate(Message request, boolean serializable, Caller caller) {
         // Before the wait, which a member that rejects the read need not begin.
         caller.admit(RequestKind.ofRead(request));
-        CompletionStage<Void> upToDate =
-                serializable
-                        ? CompletableFuture.completedFuture(null)
-                        : reads.linearizable(caller.executor());
-        return upToDate.thenCompose(point -> caller.reading(request, permission, read));
+        return serializable
+                ? CompletableFuture.completedFuture(null)
+                : reads.linearizable(caller.executor());
     }
 }

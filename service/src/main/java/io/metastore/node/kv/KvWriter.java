@@ -16,13 +16,11 @@ import io.metastore.command.RequestIdentity;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.ReadTxn;
-import io.metastore.mvcc.ReadView;
 import io.metastore.node.access.Caller;
 import io.metastore.node.replication.Proposals;
 import io.metastore.node.runtime.Failures;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 
 /**
  * Proposes writes of keys. Some responses show what is in the store: previous versions, or ranges
@@ -31,85 +29,68 @@ import java.util.function.BiConsumer;
  * still be too large; its client gets the error that etcd would send. Any thread.
  */
 public final class KvWriter {
-    /** For responses that need not be measured. */
-    private static final BiConsumer<ReadView, AnswerRoom> SMALL = (view, room) -> {};
-
     private final MvccStore store;
     private final Proposals proposals;
     private final ResponseBuilder answers;
-    private final int requestBytesMax;
+
+    /** So many keys take at most a quarter of the memory, however large they are. */
+    private final long unmeasuredKeysMax;
 
     public KvWriter(
             MvccStore store, Proposals proposals, ResponseBuilder answers, int requestBytesMax) {
         this.store = store;
         this.proposals = proposals;
         this.answers = answers;
-        this.requestBytesMax = requestBytesMax;
+        unmeasuredKeysMax = answers.memory().bytesMax() / 4 / ResponseRoom.COPIES / requestBytesMax;
     }
 
     CompletionStage<PutResponse> put(PutRequest request, Caller caller) {
-        return propose(
-                        Command.newBuilder().setPut(request),
-                        request.getPrevKv() ? 1 : 0,
-                        SMALL,
-                        caller)
-                .thenApply(PutResponse.class::cast);
+        Command.Builder command = Command.newBuilder().setPut(request);
+        CompletionStage<Message> response =
+                request.getPrevKv()
+                        ? submitCounted(command, answers.emptyRoom(), caller)
+                        : submit(command, AnswerRoom.UNBOUNDED, caller);
+        return response.thenApply(PutResponse.class::cast);
     }
 
     CompletionStage<DeleteRangeResponse> deleteRange(DeleteRangeRequest request, Caller caller) {
-        return propose(
-                        Command.newBuilder().setDeleteRange(request),
-                        AnswerSizes.keysMax(request),
-                        (view, room) -> AnswerSizes.measure(view, request, room),
-                        caller)
-                .thenApply(DeleteRangeResponse.class::cast);
+        Command.Builder command = Command.newBuilder().setDeleteRange(request);
+        return propose(command, caller).thenApply(DeleteRangeResponse.class::cast);
     }
 
     CompletionStage<TxnResponse> txn(TxnRequest request, Caller caller) {
-        return propose(
-                        Command.newBuilder().setTxn(request),
-                        AnswerSizes.keysMax(request),
-                        (view, room) -> AnswerSizes.measure(view, request, room),
-                        caller)
-                .thenApply(TxnResponse.class::cast);
+        Command.Builder command = Command.newBuilder().setTxn(request);
+        return propose(command, caller).thenApply(TxnResponse.class::cast);
     }
 
     /** Carries out a txn unless its identity shows that this has been done. */
     CompletionStage<IdentifiedAnswer> txn(
             TxnRequest request, RequestIdentity identity, Caller caller) {
-        return propose(
-                        Command.newBuilder().setTxn(request).setIdentity(identity),
-                        AnswerSizes.keysMax(request),
-                        (view, room) -> AnswerSizes.measure(view, request, room),
-                        caller)
-                .thenApply(IdentifiedAnswer.class::cast);
+        Command.Builder command = Command.newBuilder().setTxn(request).setIdentity(identity);
+        return propose(command, caller).thenApply(IdentifiedAnswer.class::cast);
     }
 
-    /**
-     * @param keysMax how many keys the response shows at most, -1 for any number
-     * @param measure takes the room that the response needs in a state
-     */
-    private CompletionStage<Message> propose(
-            Command.Builder command,
-            int keysMax,
-            BiConsumer<ReadView, AnswerRoom> measure,
-            Caller caller) {
-        if (keysMax == 0) {
+    /** Proposes a txn or a deletion. */
+    private CompletionStage<Message> propose(Command.Builder command, Caller caller) {
+        long keysMax =
+                command.hasTxn()
+                        ? AnswerSizes.keysMax(command.getTxn())
+                        : AnswerSizes.keysMax(command.getDeleteRange());
+        boolean showsKeys = keysMax > 0;
+        if (!showsKeys) {
             return submit(command, AnswerRoom.UNBOUNDED, caller);
         }
-        long bytesMax = (long) keysMax * requestBytesMax * ResponseRoom.COPIES;
-        if (keysMax > 0 && (measure == SMALL || bytesMax <= answers.memory().bytesMax() / 4)) {
-            return submitMeasured(
-                    command, ResponseRoom.of(answers.memory(), answers.memory().open()), caller);
+        if (keysMax <= unmeasuredKeysMax) {
+            return submitCounted(command, answers.emptyRoom(), caller);
         }
-        return answers.buildHeld(room -> measured(measure, room))
+        return answers.buildHeld(room -> measure(command, room))
                 .handle(KvWriter::allowance)
-                .thenComposeAsync(room -> submitMeasured(command, room, caller), caller.executor());
+                .thenComposeAsync(room -> submitCounted(command, room, caller), caller.executor());
     }
 
-    private CompletionStage<Message> submitMeasured(
-            Command.Builder command, ResponseRoom measured, Caller caller) {
-        ResponseRoom room = measured.forCommand();
+    private CompletionStage<Message> submitCounted(
+            Command.Builder command, ResponseRoom reserved, Caller caller) {
+        ResponseRoom room = reserved.forCommand();
         return submit(command, room, caller).whenComplete((answer, failure) -> room.close());
     }
 
@@ -119,9 +100,14 @@ public final class KvWriter {
                 caller.authored(command), room, caller.origin().host(), caller.executor());
     }
 
-    private Boolean measured(BiConsumer<ReadView, AnswerRoom> measure, AnswerRoom room) {
+    /** Takes the room that the response needs in the present state. */
+    private Boolean measure(Command.Builder command, AnswerRoom room) {
         try (ReadTxn txn = store.read()) {
-            measure.accept(txn, room);
+            if (command.hasTxn()) {
+                AnswerSizes.measure(txn, command.getTxn(), room);
+            } else {
+                AnswerSizes.measure(txn, command.getDeleteRange(), room);
+            }
         } catch (EtcdException e) {
             // Whether a revision can be read is decided when the write is carried out.
             if (e.error() != EtcdError.COMPACTED && e.error() != EtcdError.FUTURE_REVISION) {

@@ -27,6 +27,10 @@ public final class ResponseBuilder {
         return memory;
     }
 
+    ResponseRoom emptyRoom() {
+        return ResponseRoom.of(memory, memory.open());
+    }
+
     /** Whether large responses have to wait, or will soon. */
     boolean isMemoryShort() {
         return memory.isShort();
@@ -39,7 +43,7 @@ public final class ResponseBuilder {
 
     /** Builds a small response on the caller's thread; null if there is no memory now. */
     <T> @Nullable T build(Function<AnswerRoom, T> answer) {
-        try (ResponseRoom room = ResponseRoom.of(memory, memory.open())) {
+        try (ResponseRoom room = emptyRoom()) {
             return answer.apply(room);
         } catch (EtcdException e) {
             if (e.error() != EtcdError.TOO_MANY_REQUESTS) {
@@ -82,7 +86,7 @@ public final class ResponseBuilder {
      * any thread.
      */
     <T> CompletionStage<Built<T>> buildHeld(Function<AnswerRoom, T> answer) {
-        return attempt(answer, ResponseRoom.of(memory, memory.open()));
+        return attempt(answer, emptyRoom());
     }
 
     /** A response and its reservation. */

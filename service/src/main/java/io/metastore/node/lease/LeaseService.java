@@ -25,6 +25,7 @@ import io.metastore.node.replication.Proposals;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Grants, renews, revokes and reads leases, at any member. Stages complete on the caller's executor
@@ -51,19 +52,17 @@ public final class LeaseService {
     }
 
     public CompletionStage<LeaseGrantResponse> grant(LeaseGrantRequest request, Caller caller) {
-        CompletionStage<LeaseGrantResponse> rejected =
-                admission.reject(RequestCosts.LEASE_BYTES, caller.executor());
-        return rejected != null
-                ? rejected
-                : caller.changing(
-                        request,
-                        PermissionCheck::signedIn,
-                        () ->
-                                propose(
-                                        Command.newBuilder()
-                                                .setLeaseGrant(grants.complete(request)),
-                                        LeaseGrantResponse.class,
-                                        caller));
+        Supplier<CompletionStage<LeaseGrantResponse>> write = () -> proposeGrant(request, caller);
+        return admission
+                .admit(RequestCosts.LEASE_BYTES, caller.executor())
+                .thenCompose(
+                        admitted -> caller.changing(request, PermissionCheck::signedIn, write));
+    }
+
+    private CompletionStage<LeaseGrantResponse> proposeGrant(
+            LeaseGrantRequest request, Caller caller) {
+        Command.Builder command = Command.newBuilder().setLeaseGrant(grants.complete(request));
+        return propose(command, LeaseGrantResponse.class, caller);
     }
 
     /** The time to live of a lease that the request is granted, in seconds. */
@@ -72,17 +71,13 @@ public final class LeaseService {
     }
 
     public CompletionStage<LeaseRevokeResponse> revoke(LeaseRevokeRequest request, Caller caller) {
-        CompletionStage<LeaseRevokeResponse> rejected = admission.reject(0, caller.executor());
-        return rejected != null
-                ? rejected
-                : caller.changing(
-                        request,
-                        check -> check.writeLease(request.getID()),
-                        () ->
-                                propose(
-                                        Command.newBuilder().setLeaseRevoke(request),
-                                        LeaseRevokeResponse.class,
-                                        caller));
+        Command.Builder command = Command.newBuilder().setLeaseRevoke(request);
+        Consumer<PermissionCheck> permission = check -> check.writeLease(request.getID());
+        Supplier<CompletionStage<LeaseRevokeResponse>> write =
+                () -> propose(command, LeaseRevokeResponse.class, caller);
+        return admission
+                .admit(0, caller.executor())
+                .thenCompose(admitted -> caller.changing(request, permission, write));
     }
 
     /** Renews a lease. The response for a lease that does not exist has a time to live of 0. */

@@ -8,6 +8,7 @@ import io.metastore.node.access.Caller;
 import io.metastore.node.admission.Admission;
 import io.metastore.node.replication.Proposals;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** Compacts the history when a client asks for it. Any thread. */
 public final class CompactionService {
@@ -26,10 +27,10 @@ public final class CompactionService {
      * when this member has also removed the old versions.
      */
     public CompletionStage<CompactionResponse> compact(CompactionRequest request, Caller caller) {
-        CompletionStage<CompactionResponse> rejected = admission.reject(0, caller.executor());
-        return rejected != null
-                ? rejected
-                : caller.changing(request, PermissionCheck::root, () -> propose(request, caller));
+        Supplier<CompletionStage<CompactionResponse>> write = () -> propose(request, caller);
+        return admission
+                .admit(0, caller.executor())
+                .thenCompose(admitted -> caller.changing(request, PermissionCheck::root, write));
     }
 
     private CompletionStage<CompactionResponse> propose(CompactionRequest request, Caller caller) {

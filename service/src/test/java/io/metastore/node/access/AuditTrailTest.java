@@ -49,7 +49,7 @@ class AuditTrailTest {
                         new Principal(Author.newBuilder().setUser("alice").build()),
                         new Origin("192.0.2.1:5000", "grpc"),
                         Runnable::run,
-                        new AccessEnforcer(
+                        new Caller.Rules(
                                 () -> AuthState.OFF,
                                 (lease, from) -> null,
                                 executor -> CompletableFuture.completedFuture(null)),

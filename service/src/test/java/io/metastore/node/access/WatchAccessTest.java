@@ -70,7 +70,7 @@ class WatchAccessTest {
                         Author.newBuilder().setUser("alice").setAuthRevision(revision).build()),
                 new Origin("", "test"),
                 Runnable::run,
-                new AccessEnforcer(
+                new Caller.Rules(
                         users::state,
                         (lease, from) -> null,
                         executor -> CompletableFuture.completedFuture(null)),

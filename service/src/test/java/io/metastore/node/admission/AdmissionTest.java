@@ -11,7 +11,6 @@ import io.metastore.node.disk.DiskSpace.Level;
 import io.metastore.node.disk.LeaderDiskStatus;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 final class AdmissionTest {
@@ -84,9 +83,9 @@ final class AdmissionTest {
     }
 
     private static CompletableFuture<String> carryOut(Admission admission, long costBytes) {
-        CompletionStage<String> rejected = admission.reject(costBytes, Runnable::run);
-        return rejected == null
-                ? CompletableFuture.completedFuture("done")
-                : rejected.toCompletableFuture();
+        return admission
+                .admit(costBytes, Runnable::run)
+                .thenApply(admitted -> "done")
+                .toCompletableFuture();
     }
 }

@@ -11,7 +11,6 @@ import io.metastore.command.Command;
 import io.metastore.log.AuditLog;
 import io.metastore.member.Identity;
 import io.metastore.node.ReplicaFixture;
-import io.metastore.node.access.AccessEnforcer;
 import io.metastore.node.access.AuditTrail;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
@@ -108,7 +107,7 @@ final class BrowseFixture {
     private static Caller caller(String name, Supplier<AuthState> state) {
         var user = new Principal(Author.newBuilder().setUser(name).build());
         var access =
-                new AccessEnforcer(
+                new Caller.Rules(
                         state,
                         (lease, from) -> null,
                         executor -> CompletableFuture.completedFuture(null));

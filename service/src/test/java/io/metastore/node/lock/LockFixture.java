@@ -10,7 +10,6 @@ import io.metastore.auth.AuthStore;
 import io.metastore.command.Author;
 import io.metastore.lease.LeaseStore;
 import io.metastore.node.ReplicaFixture;
-import io.metastore.node.access.AccessEnforcer;
 import io.metastore.node.access.AuditTrail;
 import io.metastore.node.access.Authenticator;
 import io.metastore.node.access.Caller;
@@ -119,7 +118,7 @@ final class LockFixture {
         Author author =
                 Author.newBuilder().setUser(name).setAuthRevision(auth.state().revision()).build();
         var access =
-                new AccessEnforcer(
+                new Caller.Rules(
                         auth::state,
                         (lease, from) -> LeaseStore.attachedKey(member.engine, lease, from),
                         executor -> CompletableFuture.completedFuture(null));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A member on which authentication is on, and alice, who may become root. */
-class AccessEnforcerTest {
+class CallerTest {
     private static final RangeRequest REQUEST = RangeRequest.getDefaultInstance();
 
     private final ReplicaFixture member = new ReplicaFixture(1);
@@ -31,7 +31,7 @@ class AccessEnforcerTest {
                     new Principal(Author.newBuilder().setUser("alice").build()),
                     new Origin("", "test"),
                     Runnable::run,
-                    new AccessEnforcer(users::state, (lease, from) -> null, executor -> catchUp()),
+                    new Caller.Rules(users::state, (lease, from) -> null, executor -> catchUp()),
                     new AuditTrail(AuditLog.OFF, () -> 0));
 
     /** Applies what this member is behind. */
@@ -77,11 +77,11 @@ class AccessEnforcerTest {
     @Test
     void a_member_that_is_behind_catches_up_before_it_refuses() {
         behind.add(() -> grantRoot("alice"));
-        assertThat(alice.permitted(REQUEST, PermissionCheck::root, AccessEnforcerTest::done))
+        assertThat(alice.permitted(REQUEST, PermissionCheck::root, CallerTest::done))
                 .isCompletedWithValue("done");
 
         revokeRoot();
-        assertThat(alice.permitted(REQUEST, PermissionCheck::root, AccessEnforcerTest::done))
+        assertThat(alice.permitted(REQUEST, PermissionCheck::root, CallerTest::done))
                 .isCompletedExceptionally();
     }
 
@@ -103,7 +103,7 @@ class AccessEnforcerTest {
                 .withThrowableThat()
                 .withMessageContaining(EtcdError.PERMISSION_DENIED.message());
         assertThatThrownBy(
-                        alice.reading(REQUEST, PermissionCheck::root, AccessEnforcerTest::done)
+                        alice.reading(REQUEST, PermissionCheck::root, CallerTest::done)
                                         .toCompletableFuture()
                                 ::join)
                 .hasMessageContaining(EtcdError.PERMISSION_DENIED.message());
@@ -113,8 +113,7 @@ class AccessEnforcerTest {
     void the_member_itself_may_do_everything() {
         assertThat(
                         Caller.ofMember(Runnable::run)
-                                .permitted(
-                                        REQUEST, PermissionCheck::root, AccessEnforcerTest::done))
+                                .permitted(REQUEST, PermissionCheck::root, CallerTest::done))
                 .isCompletedWithValue("done");
     }
 }
