@@ -106,7 +106,7 @@ final class HttpProducer {
                 services.stream()
                         .map(service -> service.bindService().getServiceDescriptor())
                         .toList(),
-                config.http().extensiveMetrics());
+                config.values().text("metrics").equals("extensive"));
     }
 
     @Produces
@@ -117,7 +117,8 @@ final class HttpProducer {
                 new SlowWork(
                         "answering a request",
                         "the disk, the network to the other members or the processor is busy",
-                        TimeUnit.MILLISECONDS.toNanos(config.history().slowUnaryMillis()),
+                        TimeUnit.MILLISECONDS.toNanos(
+                                config.values().millis("warning-unary-request-duration")),
                         System::nanoTime);
         return new RequestDurations(
                 histograms,
@@ -156,7 +157,8 @@ final class HttpProducer {
     @Singleton
     SilenceLimits silenceLimits(NodeConfig config) {
         return new SilenceLimits(
-                config.keepAlive().intervalMillis(), config.keepAlive().timeoutMillis());
+                config.values().millis("grpc-keepalive-interval"),
+                config.values().millis("grpc-keepalive-timeout"));
     }
 
     @Produces
@@ -174,7 +176,7 @@ final class HttpProducer {
             MessageWork work) {
         return new GatewayHandler(
                 methods,
-                GatewayLimits.ofRequestBytesMax(config.limits().requestBytesMax()),
+                GatewayLimits.ofRequestBytesMax(config.values().count("max-request-bytes")),
                 () -> messages.get().open(),
                 work);
     }
@@ -190,9 +192,12 @@ final class HttpProducer {
                 new ReportedVersions(EtcdVersion.RELEASE, EtcdVersion.CLUSTER, EtcdVersion.CLUSTER);
         return new HttpRoutes(
                 new HttpAccess(
-                        Set.copyOf(config.http().corsOrigins()), Set.copyOf(config.http().hosts())),
+                        Set.copyOf(config.values().list("cors")),
+                        Set.copyOf(config.values().list("host-whitelist"))),
                 health,
-                config.http().gateway() ? Optional.of(gateway) : Optional.empty(),
+                config.values().flag("enable-grpc-gateway")
+                        ? Optional.of(gateway)
+                        : Optional.empty(),
                 new VersionHandler(() -> versions),
                 new MetricsHandler(registry::scrape));
     }

@@ -78,8 +78,9 @@ public final class NodeApplication implements QuarkusApplication {
             if (LaunchMode.current() == LaunchMode.NORMAL) {
                 StopSignals.handle(this::stop);
             }
-            warnOfQuota(config.space().quotaBytes());
-            vertx.setPeriodic(config.raft().electionTimeoutMillis(), tick -> requireLeader.check());
+            warnOfQuota(config.values().whole("quota-backend-bytes"));
+            vertx.setPeriodic(
+                    config.values().count("election-timeout"), tick -> requireLeader.check());
             node.ready().thenRun(this::announce);
             UnixSocket.ofServiceManager().map(ServiceManager::new).ifPresent(this::report);
             vertx.setTimer(StartMemory.DELAY_MILLIS, done -> releaseMemory());
@@ -92,7 +93,7 @@ public final class NodeApplication implements QuarkusApplication {
     private void report(ServiceManager manager) {
         long timer =
                 vertx.setPeriodic(
-                        config.raft().heartbeatIntervalMillis(),
+                        config.values().count("heartbeat-interval"),
                         tick -> {
                             if (!node.leadership().isKnown()) {
                                 manager.withoutLeader();

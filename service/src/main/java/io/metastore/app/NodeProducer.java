@@ -63,7 +63,7 @@ final class NodeProducer {
         Node node =
                 new Node(
                         settings,
-                        storage(config.member()),
+                        storage(config),
                         new JRaftConsensus(
                                 settings.consensus(),
                                 peerAccess(config, certificates, level),
@@ -84,7 +84,7 @@ final class NodeProducer {
     @Produces
     @Singleton
     AuditLog auditLog(NodeConfig config) {
-        NodeConfig.Audit audit = config.access().audit();
+        NodeConfig.Audit audit = config.audit();
         if (audit == null) {
             return AuditLog.OFF;
         }
@@ -123,7 +123,8 @@ final class NodeProducer {
 
     static PeerLimits peerLimits(NodeConfig config) {
         return new PeerLimits(
-                config.cluster().strangersMax(), config.connections().waitingPerAddressMax());
+                config.values().count("max-non-member-connections"),
+                config.connections().waitingPerAddressMax());
     }
 
     private static ForcedNewCluster forcedNewCluster(NodeConfig config) {
@@ -132,8 +133,8 @@ final class NodeProducer {
                 config.cluster().forceNewCluster());
     }
 
-    private static StateStorage storage(NodeConfig.Member member) {
-        return switch (member.storage()) {
+    private static StateStorage storage(NodeConfig config) {
+        return switch (config.member().storage()) {
             case MEMORY -> {
                 Engine engine = new MemoryEngine();
                 yield new StateStorage(
@@ -142,8 +143,8 @@ final class NodeProducer {
             case ROCKSDB -> {
                 RocksDbEngine engine =
                         RocksDbEngine.open(
-                                member.stateDirectory(),
-                                member.rocksDbMemoryBytes(),
+                                config.member().stateDirectory(),
+                                config.values().whole("rocksdb-memory-bytes"),
                                 MemberFiles.METADATA);
                 yield new StateStorage(engine, engine.snapshots(), false, MemberFiles.SNAPSHOTS);
             }
@@ -154,7 +155,8 @@ final class NodeProducer {
     @Singleton
     OrderlyStop orderlyStop(
             Node node, NodeConfig config, ClientConnections clients, EndlessCalls endlessCalls) {
-        return new OrderlyStop(node, clients, endlessCalls, config.limits().stopMillisMax());
+        return new OrderlyStop(
+                node, clients, endlessCalls, config.values().millis("shutdown-timeout"));
     }
 
     void close(@Disposes Node node) {

@@ -2,6 +2,7 @@ package io.metastore.app;
 
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
+import io.metastore.app.config.SettingValues;
 import io.metastore.member.Identity;
 import io.metastore.node.NodeSettings;
 import io.metastore.node.admission.HeapShares;
@@ -11,6 +12,7 @@ import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.Peer;
+import io.metastore.raft.ReadMode;
 import io.metastore.watch.WatchLimits;
 import java.net.URI;
 import java.util.LinkedHashMap;
@@ -20,7 +22,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jboss.logging.Logger;
 
-/** Says to the node, in its own terms, what the configuration says. */
+/** Says to the node, in its own terms, what the settings say. */
 final class NodeSettingsMapping {
     /** The name of a group begins with a letter, which the id of a cluster may not. */
     private static final String GROUP_PREFIX = "cluster-";
@@ -35,9 +37,9 @@ final class NodeSettingsMapping {
      * @param forceNewCluster whether the member becomes the only one of its cluster
      */
     static NodeSettings from(NodeConfig config, Identity identity, boolean forceNewCluster) {
-        int requestBytesMax = config.limits().requestBytesMax();
-        long timeoutMillis =
-                NodeSettings.requestTimeoutMillis(config.raft().electionTimeoutMillis());
+        SettingValues values = config.values();
+        int requestBytesMax = values.count("max-request-bytes");
+        long timeoutMillis = NodeSettings.requestTimeoutMillis(values.count("election-timeout"));
         return new NodeSettings(
                 identity,
                 consensus(config, identity, forceNewCluster),
@@ -46,34 +48,36 @@ final class NodeSettingsMapping {
                         requestBytesMax,
                         timeoutMillis,
                         messageBytes(config),
-                        config.limits().waitingWritesMax(),
-                        config.limits().largeWriteBytesPerSecond()),
+                        values.count("max-waiting-writes"),
+                        values.count("large-write-bytes")),
                 WatchLimits.defaults()
                         .with(
-                                config.history().watchersMax(),
-                                config.history().watchersPerStreamMax(),
-                                config.history().watchBufferBytesMax(),
+                                values.whole("max-watchers"),
+                                values.count("max-watchers-per-stream"),
+                                values.whole("watch-buffer-bytes"),
                                 requestBytesMax,
-                                config.history().watchProgressIntervalMillis() * 1_000_000),
+                                values.millis("watch-progress-notify-interval") * 1_000_000),
                 new ReconfigurationRules(
-                        config.cluster().strictReconfiguration(),
-                        config.cluster().learnersMax(),
+                        values.flag("strict-reconfig-check"),
+                        values.count("max-learners"),
                         timeoutMillis),
-                config.raft().snapshotCountEntries(),
-                config.limits().txnOpsMax(),
-                config.history().slowApplyMillis(),
+                values.whole("snapshot-count"),
+                values.count("max-txn-ops"),
+                values.millis("warning-apply-duration"),
                 config.compaction(),
                 config.verification(),
                 new SpaceLimits(
                         quotaBytes(config),
-                        config.space().diskReserveBytes(),
+                        values.given("disk-reserve-bytes").stream()
+                                .mapToLong(Long::parseLong)
+                                .findAny(),
                         messageBytes(config)),
                 config.requests(),
-                config.access().auth());
+                config.auth());
     }
 
     private static long messageBytes(NodeConfig config) {
-        long configured = config.space().messageMemoryBytes();
+        long configured = config.values().whole("message-memory-bytes");
         return configured > 0
                 ? configured
                 : HeapShares.messageBytes(Runtime.getRuntime().maxMemory(), isStateOnHeap(config));
@@ -85,7 +89,8 @@ final class NodeSettingsMapping {
 
     /** What the memory engine keeps must fit the heap, whatever the quota says. */
     private static long quotaBytes(NodeConfig config) {
-        long configured = config.space().quotaBytes();
+        long given = config.values().whole("quota-backend-bytes");
+        long configured = given == 0 ? SpaceLimits.QUOTA_BYTES_DEFAULT : given;
         long heapBytes = Runtime.getRuntime().maxMemory();
         long fitting = HeapShares.stateBytes(heapBytes);
         if (!isStateOnHeap(config) || (configured >= 0 && configured <= fitting)) {
@@ -152,9 +157,9 @@ final class NodeSettingsMapping {
                 listen.getHost(),
                 listen.getPort(),
                 config.member().walDirectory(),
-                config.raft().electionTimeoutMillis(),
-                config.raft().heartbeatIntervalMillis(),
-                config.raft().readMode(),
+                config.values().count("election-timeout"),
+                config.values().count("heartbeat-interval"),
+                config.values().choice("read-mode", ReadMode.class),
                 forceNewCluster);
     }
 

@@ -39,23 +39,24 @@ final class RestProducer {
                 new SlowWork(
                         "answering an HTTP request",
                         "the disk, the network to the other members or the processor is busy",
-                        TimeUnit.MILLISECONDS.toNanos(config.history().slowUnaryMillis()),
+                        TimeUnit.MILLISECONDS.toNanos(
+                                config.values().millis("warning-unary-request-duration")),
                         System::nanoTime));
     }
 
     static RestSettings settings(NodeConfig config) {
-        Set<String> hosts = new HashSet<>(config.http().hosts());
+        Set<String> hosts = new HashSet<>(config.values().list("host-whitelist"));
         config.urls().advertiseClient().stream()
                 .map(UrlHosts::host)
                 .filter(host -> !host.isEmpty())
                 .forEach(hosts::add);
         return new RestSettings(
-                Set.copyOf(config.http().corsOrigins()),
+                Set.copyOf(config.values().list("cors")),
                 hosts,
                 config.security().certificateUsers(),
-                config.limits().requestBytesMax(),
-                config.http().eventStreamsMax(),
-                config.http().storeAtRoot(),
+                config.values().count("max-request-bytes"),
+                config.values().count("max-event-streams"),
+                config.values().flag("enable-store-api"),
                 config.changed());
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.NodeConfigMapping;
+import io.metastore.app.config.QuarkusProperties;
 import io.metastore.app.config.SettingsTable;
 import io.metastore.app.config.ValueType;
 import io.metastore.node.NodeSettings;
@@ -61,7 +62,7 @@ final class LimitsPageTest {
         NodeSettings node =
                 NodeSettingsMapping.from(config, NodeSettingsMapping.identity(config), false);
         return List.of(
-                config.limits().concurrentStreamsMax(),
+                QuarkusProperties.of(config),
                 config.connections(),
                 NodeProducer.peerLimits(config),
                 RestProducer.settings(config).eventStreamsMax(),

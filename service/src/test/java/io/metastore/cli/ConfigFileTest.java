@@ -44,8 +44,8 @@ class ConfigFileTest {
                         "7");
 
         assertThat(settings.node().member().name()).isEqualTo("default");
-        assertThat(settings.node().raft().heartbeatIntervalMillis()).isEqualTo(200);
-        assertThat(settings.node().raft().snapshotCountEntries()).isEqualTo(10_000);
+        assertThat(settings.node().values().count("heartbeat-interval")).isEqualTo(200);
+        assertThat(settings.node().values().whole("snapshot-count")).isEqualTo(10_000);
     }
 
     @Test
@@ -84,8 +84,8 @@ class ConfigFileTest {
 
         var node = read(Map.of("ETCD_CONFIG_FILE", file.toString())).node();
 
-        assertThat(node.keepAlive().intervalMillis()).isEqualTo(3000);
-        assertThat(node.history().watchProgressIntervalMillis()).isEqualTo(60_000);
+        assertThat(node.values().millis("grpc-keepalive-interval")).isEqualTo(3000);
+        assertThat(node.values().millis("watch-progress-notify-interval")).isEqualTo(60_000);
         assertThat(node.logging().stdout()).isTrue();
     }
 
@@ -227,7 +227,7 @@ class ConfigFileTest {
 
         assertThat(node.urls().listenClient()).hasToString("[http://localhost:1]");
         assertThat(node.urls().advertiseClient()).hasToString("[http://localhost:2379]");
-        assertThat(node.cluster().strictReconfiguration()).isFalse();
+        assertThat(node.values().flag("strict-reconfig-check")).isFalse();
         assertThat(node.logging().level()).isEqualTo("debug");
     }
 

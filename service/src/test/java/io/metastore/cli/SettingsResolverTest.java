@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
+import io.metastore.app.config.SettingValues;
 import io.metastore.log.LogSettings;
 import io.metastore.log.Rotation;
 import io.metastore.node.auth.AuthSettings;
@@ -28,12 +29,19 @@ class SettingsResolverTest {
         assertThat(node.cluster().members())
                 .containsExactly(
                         new InitialMember("default", List.of(URI.create("http://localhost:2380"))));
-        assertThat(node.raft()).isEqualTo(new NodeConfig.Raft(100, 1000, 10_000, ReadMode.INDEX));
-        assertThat(node.limits())
-                .isEqualTo(
-                        new NodeConfig.Limits(
-                                1_572_864, 128, 4_294_967_295L, 32_768, 16 << 20, 25_000));
-        assertThat(node.keepAlive()).isEqualTo(new NodeConfig.KeepAlive(7_200_000, 20_000));
+        SettingValues values = node.values();
+        assertThat(values.count("heartbeat-interval")).isEqualTo(100);
+        assertThat(values.count("election-timeout")).isEqualTo(1000);
+        assertThat(values.whole("snapshot-count")).isEqualTo(10_000);
+        assertThat(values.choice("read-mode", ReadMode.class)).isEqualTo(ReadMode.INDEX);
+        assertThat(values.count("max-request-bytes")).isEqualTo(1_572_864);
+        assertThat(values.count("max-txn-ops")).isEqualTo(128);
+        assertThat(values.whole("max-concurrent-streams")).isEqualTo(4_294_967_295L);
+        assertThat(values.count("max-waiting-writes")).isEqualTo(32_768);
+        assertThat(values.count("large-write-bytes")).isEqualTo(16 << 20);
+        assertThat(values.millis("shutdown-timeout")).isEqualTo(25_000);
+        assertThat(values.millis("grpc-keepalive-interval")).isEqualTo(7_200_000);
+        assertThat(values.millis("grpc-keepalive-timeout")).isEqualTo(20_000);
     }
 
     @ParameterizedTest
@@ -136,14 +144,13 @@ class SettingsResolverTest {
                         "--auth-token-ttl=0",
                         "--bcrypt-cost=3");
 
-        assertThat(settings.node().access().auth()).isEqualTo(AuthSettings.DEFAULT);
+        assertThat(settings.node().auth()).isEqualTo(AuthSettings.DEFAULT);
         assertThat(settings.warnings())
                 .containsExactly(
                         "auth-token: there is no option ttl; it has no effect",
                         "auth-token-ttl: 0 is out of range; 300 is used instead",
                         "bcrypt-cost: 3 is out of range; 10 is used instead");
-        assertThat(Resolving.flags("--bcrypt-cost=32").access().auth())
-                .isEqualTo(AuthSettings.DEFAULT);
+        assertThat(Resolving.flags("--bcrypt-cost=32").auth()).isEqualTo(AuthSettings.DEFAULT);
     }
 
     @Test

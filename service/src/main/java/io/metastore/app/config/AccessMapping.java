@@ -17,16 +17,18 @@ final class AccessMapping {
 
     private AccessMapping() {}
 
-    static NodeConfig.Access from(SettingValues values) {
-        return new NodeConfig.Access(
-                new AuthSettings(
-                        1000 * tokenTtlSeconds(values.whole("auth-token-ttl")),
-                        bcryptCost(values.whole("bcrypt-cost")),
-                        jwt(values.text("auth-token")),
-                        values.count("max-waiting-passwords")),
-                values.given("audit-log")
-                        .map(file -> new NodeConfig.Audit(file, LoggingMapping.rotation(values)))
-                        .orElse(null));
+    static AuthSettings auth(SettingValues values) {
+        return new AuthSettings(
+                1000 * tokenTtlSeconds(values.whole("auth-token-ttl")),
+                bcryptCost(values.whole("bcrypt-cost")),
+                jwt(values.text("auth-token")),
+                values.count("max-waiting-passwords"));
+    }
+
+    static NodeConfig.@Nullable Audit audit(SettingValues values) {
+        return values.given("audit-log")
+                .map(file -> new NodeConfig.Audit(file, LoggingMapping.rotation(values)))
+                .orElse(null);
     }
 
     static long tokenTtlSeconds(long given) {

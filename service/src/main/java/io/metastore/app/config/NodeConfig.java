@@ -8,7 +8,6 @@ import io.metastore.node.admission.RequestLimits;
 import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
-import io.metastore.raft.ReadMode;
 import io.metastore.tls.TlsSettings;
 import io.metastore.tls.issue.SelfSignedCertificate;
 import java.net.InetSocketAddress;
@@ -18,45 +17,41 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All settings of one member, checked and complete: no value is missing and the values fit each
- * other. Immutable. {@link NodeConfigMapping} makes it and says how to add a setting.
+ * All settings of one member, checked. Immutable. {@link NodeConfigMapping} makes it and says how
+ * to add a setting.
  *
+ * <p>Most settings are read by their names, from {@link #values()}. The components are those that
+ * depend on each other, or need more checks than their rows in the table.
+ *
+ * @param audit null for no audit log
  * @param changed the values that are not the defaults, by the names of their settings
  */
 public record NodeConfig(
         Member member,
         Urls urls,
         Cluster cluster,
-        Raft raft,
-        Limits limits,
         RequestLimits requests,
         ConnectionLimits connections,
-        KeepAlive keepAlive,
-        History history,
         CompactionSettings compaction,
-        Space space,
         VerificationSettings verification,
-        Http http,
         ConsoleSettings console,
         Security security,
-        Access access,
+        AuthSettings auth,
+        @Nullable Audit audit,
         LogSettings logging,
         Map<String, String> changed) {
     public NodeConfig {
         changed = Map.copyOf(changed);
     }
 
-    /**
-     * Who may do what, and who did it.
-     *
-     * @param audit null for no audit log
-     */
-    public record Access(AuthSettings auth, @Nullable Audit audit) {}
+    /** The value of every setting, by its name in the table. */
+    public SettingValues values() {
+        return new SettingValues(changed);
+    }
 
     /**
      * The audit log.
@@ -99,14 +94,8 @@ public record NodeConfig(
      * @param dataDirectory everything it keeps, relative to the working directory unless absolute
      * @param walDirectory the Raft log; below the data directory unless it was set
      * @param storage engine for the state
-     * @param rocksDbMemoryBytes bound for the native memory of that engine; 0 for its default
      */
-    public record Member(
-            String name,
-            Path dataDirectory,
-            Path walDirectory,
-            Storage storage,
-            long rocksDbMemoryBytes) {
+    public record Member(String name, Path dataDirectory, Path walDirectory, Storage storage) {
         /** Where the engine keeps its files. Does not exist with storage in memory. */
         public Path stateDirectory() {
             return storage == Storage.ROCKSDB
@@ -155,27 +144,20 @@ public record NodeConfig(
     }
 
     /**
-     * What a new cluster starts with, of no importance once the member has data; and what may
-     * change.
+     * What a new cluster starts with, of no importance once the member has data.
      *
      * @param token part of the ids of cluster and members
      * @param members all of them in the order given, this one included
      * @param srv where DNS has the members; {@code members} then contains only this one
      * @param existing whether a member without data joins a cluster that runs already
-     * @param strictReconfiguration whether changes of members that risk the majority are refused
-     * @param learnersMax learners allowed in the cluster
      * @param forceNewCluster whether a member with data becomes the only one of its cluster
-     * @param strangersMax connections to the peer port from processes that are not members
      */
     public record Cluster(
             String token,
             List<InitialMember> members,
             Optional<Srv> srv,
             boolean existing,
-            boolean strictReconfiguration,
-            int learnersMax,
-            boolean forceNewCluster,
-            int strangersMax) {
+            boolean forceNewCluster) {
         public Cluster {
             members = List.copyOf(members);
         }
@@ -187,82 +169,4 @@ public record NodeConfig(
      * @param name tells the clusters of one domain apart; may be empty
      */
     public record Srv(String domain, String name) {}
-
-    /** Times and counts of consensus; a count is of log entries. */
-    public record Raft(
-            int heartbeatIntervalMillis,
-            int electionTimeoutMillis,
-            long snapshotCountEntries,
-            ReadMode readMode) {}
-
-    /**
-     * Bounds for what clients may ask.
-     *
-     * @param waitingWritesMax writes that wait for a place in the log
-     * @param largeWriteBytesPerSecond what one client may write in large values while others write
-     * @param stopMillisMax how long their calls may take to finish when the member stops
-     */
-    public record Limits(
-            int requestBytesMax,
-            int txnOpsMax,
-            long concurrentStreamsMax,
-            int waitingWritesMax,
-            int largeWriteBytesPerSecond,
-            long stopMillisMax) {}
-
-    /**
-     * Pings on client connections, in milliseconds.
-     *
-     * @param intervalMillis time between our own pings; 0 for none
-     * @param timeoutMillis time for the answer; 0 for no check
-     */
-    public record KeepAlive(long intervalMillis, long timeoutMillis) {}
-
-    /**
-     * Watches, and the times after which a request counts as slow.
-     *
-     * @param watchersMax watchers of all clients; 0 for the default
-     * @param watchersPerStreamMax the part of them that one stream may have
-     * @param watchBufferBytesMax events that wait for the client of a stream
-     */
-    public record History(
-            long watchersMax,
-            int watchersPerStreamMax,
-            long watchBufferBytesMax,
-            long watchProgressIntervalMillis,
-            long slowApplyMillis,
-            long slowUnaryMillis) {}
-
-    /**
-     * How much the member may fill.
-     *
-     * @param quotaBytes size that the state may have; negative for no bound
-     * @param diskReserveBytes room on the disk below which writes are refused; empty for the
-     *     default
-     * @param messageMemoryBytes memory for messages of clients; 0 for the default
-     */
-    public record Space(long quotaBytes, OptionalLong diskReserveBytes, long messageMemoryBytes) {}
-
-    /**
-     * The HTTP side of the client port.
-     *
-     * @param gateway whether the JSON gateway is served
-     * @param corsOrigins origins of browsers that may call; {@code *} for all
-     * @param hosts host names that requests may carry; {@code *} for all
-     * @param extensiveMetrics whether each gRPC method has a histogram
-     * @param eventStreamsMax clients that receive events over HTTP
-     * @param storeAtRoot whether the paths of {@code /store} exist at the root, too
-     */
-    public record Http(
-            boolean gateway,
-            List<String> corsOrigins,
-            List<String> hosts,
-            boolean extensiveMetrics,
-            int eventStreamsMax,
-            boolean storeAtRoot) {
-        public Http {
-            corsOrigins = List.copyOf(corsOrigins);
-            hosts = List.copyOf(hosts);
-        }
-    }
 }

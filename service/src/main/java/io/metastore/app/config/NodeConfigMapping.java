@@ -4,26 +4,25 @@ import io.metastore.app.config.NodeConfig.Storage;
 import io.metastore.connection.client.ConnectionLimits;
 import io.metastore.console.ConsoleSettings;
 import io.metastore.node.admission.RequestLimits;
-import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
-import io.metastore.raft.ReadMode;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes the {@link NodeConfig} from the values of the settings: the only place that reads them.
+ * Makes the {@link NodeConfig} from the values of the settings.
  *
- * <p>To add a setting, write its row in {@link ServingRows} or {@link StartingRows}, add a
- * component to the record in {@link NodeConfig} that it belongs to, and read it here by its name.
- * Flags, variables, configuration file, help and documentation follow from the row.
+ * <p>To add a setting, write its row in {@link ServingRows} or {@link StartingRows}. Flags,
+ * variables, configuration file, help and documentation follow from the row. Then read it by its
+ * name from {@link NodeConfig#values()}, where {@code app} creates the object that needs it. Read
+ * it here only if a value that the row allows can still be wrong, so that the member does not
+ * start.
  */
 public final class NodeConfigMapping {
     private static final String ETCD_CLUSTER_DEFAULT = "default=http://localhost:2380";
@@ -48,19 +47,14 @@ public final class NodeConfigMapping {
                         member,
                         urls,
                         cluster(values, urls),
-                        raft(values),
-                        limits(values),
                         requests(values),
                         connections(values),
-                        keepAlive(values),
-                        history(values),
                         compaction(values),
-                        space(values),
                         verification(values),
-                        http(values),
                         console(values),
                         new SecurityMapping(values, member.dataDirectory(), urls).security(),
-                        AccessMapping.from(values),
+                        AccessMapping.auth(values),
+                        AccessMapping.audit(values),
                         LoggingMapping.from(values),
                         changed(given));
         NodeConfigRules.check(values, node);
@@ -80,8 +74,7 @@ public final class NodeConfigMapping {
                 name,
                 data,
                 values.given("wal-dir").map(Path::of).orElse(data.resolve("member")),
-                values.choice("storage", Storage.class),
-                values.whole("rocksdb-memory-bytes"));
+                values.choice("storage", Storage.class));
     }
 
     private static NodeConfig.Urls urls(SettingValues values) {
@@ -122,30 +115,7 @@ public final class NodeConfigMapping {
                 listed.map(InitialMember::parse).orElse(List.of(self)),
                 srv,
                 values.text("initial-cluster-state").equals("existing"),
-                values.flag("strict-reconfig-check"),
-                values.count("max-learners"),
-                values.flag("force-new-cluster"),
-                values.count("max-non-member-connections"));
-    }
-
-    private static NodeConfig.Raft raft(SettingValues values) {
-        int heartbeatMillis = values.count("heartbeat-interval");
-        return new NodeConfig.Raft(
-                heartbeatMillis,
-                NodeConfigRules.electionTimeoutMillis(
-                        values.whole("election-timeout"), heartbeatMillis),
-                values.whole("snapshot-count"),
-                values.choice("read-mode", ReadMode.class));
-    }
-
-    private static NodeConfig.Limits limits(SettingValues values) {
-        return new NodeConfig.Limits(
-                values.count("max-request-bytes"),
-                values.count("max-txn-ops"),
-                values.whole("max-concurrent-streams"),
-                values.count("max-waiting-writes"),
-                values.count("large-write-bytes"),
-                values.millis("shutdown-timeout"));
+                values.flag("force-new-cluster"));
     }
 
     private static RequestLimits requests(SettingValues values) {
@@ -168,21 +138,6 @@ public final class NodeConfigMapping {
                 values.count("connection-overhead-bytes"));
     }
 
-    private static NodeConfig.KeepAlive keepAlive(SettingValues values) {
-        return new NodeConfig.KeepAlive(
-                values.millis("grpc-keepalive-interval"), values.millis("grpc-keepalive-timeout"));
-    }
-
-    private static NodeConfig.History history(SettingValues values) {
-        return new NodeConfig.History(
-                values.whole("max-watchers"),
-                values.count("max-watchers-per-stream"),
-                values.whole("watch-buffer-bytes"),
-                values.millis("watch-progress-notify-interval"),
-                values.millis("warning-apply-duration"),
-                values.millis("warning-unary-request-duration"));
-    }
-
     private static CompactionSettings compaction(SettingValues values) {
         return new CompactionSettings(
                 values.count("compaction-batch-limit"),
@@ -192,17 +147,6 @@ public final class NodeConfigMapping {
                         values.text("auto-compaction-retention")));
     }
 
-    /** A quota of zero means etcd's own default. */
-    private static NodeConfig.Space space(SettingValues values) {
-        long quotaBytes = values.whole("quota-backend-bytes");
-        return new NodeConfig.Space(
-                quotaBytes == 0 ? SpaceLimits.QUOTA_BYTES_DEFAULT : quotaBytes,
-                values.given("disk-reserve-bytes")
-                        .map(bytes -> OptionalLong.of(Long.parseLong(bytes)))
-                        .orElse(OptionalLong.empty()),
-                values.whole("message-memory-bytes"));
-    }
-
     private static VerificationSettings verification(SettingValues values) {
         var gates = FeatureGates.parse(values.text("feature-gates"), "feature-gates");
         return new VerificationSettings(
@@ -210,16 +154,6 @@ public final class NodeConfigMapping {
                 gates.isOn("CompactHashCheck", true),
                 values.millis("corrupt-check-time", 0),
                 values.millis("compact-hash-check-time", 1));
-    }
-
-    private static NodeConfig.Http http(SettingValues values) {
-        return new NodeConfig.Http(
-                values.flag("enable-grpc-gateway"),
-                values.list("cors"),
-                values.list("host-whitelist"),
-                values.text("metrics").equals("extensive"),
-                values.count("max-event-streams"),
-                values.flag("enable-store-api"));
     }
 
     private static ConsoleSettings console(SettingValues values) {

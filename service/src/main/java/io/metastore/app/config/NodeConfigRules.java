@@ -17,6 +17,7 @@ final class NodeConfigRules {
     private NodeConfigRules() {}
 
     static void check(SettingValues values, NodeConfig node) {
+        checkElection(values.whole("election-timeout"), values.count("heartbeat-interval"));
         if (values.given("listen-client-urls").isPresent()
                 && values.given("advertise-client-urls").isEmpty()) {
             throw new SettingException(
@@ -38,7 +39,7 @@ final class NodeConfigRules {
         checkCluster(node);
     }
 
-    static int electionTimeoutMillis(long election, int heartbeat) {
+    private static void checkElection(long election, int heartbeat) {
         if (election < (long) ELECTION_HEARTBEATS_MIN * heartbeat) {
             throw new SettingException(
                     ("--election-timeout[%dms] should be at least as 5 times as"
@@ -50,7 +51,6 @@ final class NodeConfigRules {
                     "--election-timeout[%dms] is too long, and should be set less than %dms"
                             .formatted(election, ELECTION_TIMEOUT_MILLIS_MAX));
         }
-        return (int) election;
     }
 
     private static void bindable(String name, List<URI> urls) {

@@ -17,7 +17,7 @@ public final class QuarkusProperties {
         address(node.urls(), properties);
         properties.put(
                 "quarkus.http.limits.max-concurrent-streams",
-                Long.toString(node.limits().concurrentStreamsMax()));
+                node.values().text("max-concurrent-streams"));
         properties.put("quarkus.log.level", level(node.logging().level()));
         // A member has one certificate, whatever name a client asks for. Java would reject a name
         // with an underscore.

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The values of the settings by name: the given ones, and the table's defaults for the others. */
-final class SettingValues {
+public final class SettingValues {
     private final Map<String, String> given;
 
     /**
@@ -21,28 +21,28 @@ final class SettingValues {
     }
 
     /** The value that was given, without the default. */
-    Optional<String> given(String name) {
+    public Optional<String> given(String name) {
         return Optional.ofNullable(given.get(name)).filter(value -> !value.isEmpty());
     }
 
-    String text(String name) {
+    public String text(String name) {
         return given(name).orElseGet(() -> defaultValue(name));
     }
 
-    boolean flag(String name) {
+    public boolean flag(String name) {
         return Boolean.parseBoolean(text(name));
     }
 
-    long whole(String name) {
+    public long whole(String name) {
         return Long.parseLong(text(name));
     }
 
     /** A number whose row in the table allows only values that fit an {@code int}. */
-    int count(String name) {
+    public int count(String name) {
         return Math.toIntExact(whole(name));
     }
 
-    long millis(String name) {
+    public long millis(String name) {
         return Duration.parse(text(name)).toMillis();
     }
 
@@ -55,12 +55,12 @@ final class SettingValues {
         return millis;
     }
 
-    List<String> list(String name) {
+    public List<String> list(String name) {
         return Arrays.stream(text(name).split(",", -1)).filter(part -> !part.isEmpty()).toList();
     }
 
     /** One of the constants of an enum, written in lower case and with hyphens. */
-    <E extends Enum<E>> E choice(String name, Class<E> type) {
+    public <E extends Enum<E>> E choice(String name, Class<E> type) {
         return Enum.valueOf(type, text(name).toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 

@@ -2,11 +2,18 @@ package io.metastore.app.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,8 +80,9 @@ class SettingsTableTest {
 
     /** A setting that the table calls effective and nobody reads would be a lie. */
     @Test
-    void every_effective_setting_is_read() {
+    void every_effective_setting_is_read() throws IOException {
         Set<String> read = new TreeSet<>();
+        readsByName().forEach(call -> read.add(call.group(2)));
         NodeConfigMapping.from(
                 new HashMap<>(
                         Map.of(
@@ -101,6 +109,36 @@ class SettingsTableTest {
                                 .map(Setting::name)
                                 .filter(name -> !EXPANDED_BEFORE.contains(name))
                                 .toList());
+    }
+
+    /** The compiler sees neither the name nor the type. */
+    @Test
+    void what_is_read_by_name_is_a_setting_of_that_type() throws IOException {
+        assertThat(readsByName()).isNotEmpty();
+        for (MatchResult call : readsByName()) {
+            Class<? extends ValueType> type =
+                    switch (call.group(1)) {
+                        case "flag" -> ValueType.Flag.class;
+                        case "count", "whole" -> ValueType.Whole.class;
+                        case "millis" -> ValueType.Span.class;
+                        default -> ValueType.class;
+                    };
+            assertThat(SettingsTable.named(call.group(2)).type())
+                    .as(call.group())
+                    .isInstanceOf(type);
+        }
+    }
+
+    /** The calls such as {@code values().flag("name")} in {@code app}: method and name. */
+    private static List<MatchResult> readsByName() throws IOException {
+        Pattern call = Pattern.compile("values(?:\\(\\))?\\s*\\.(\\w+)\\(\"([\\w-]+)\"[,)]");
+        List<MatchResult> calls = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/metastore/app"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                call.matcher(Files.readString(file)).results().forEach(calls::add);
+            }
+        }
+        return calls;
     }
 
     @ParameterizedTest
