@@ -330,7 +330,7 @@
 
   <profiles>
     <profile>
-      <!-- Benchmarks in the place of the tests; docs/benchmarks.md has the commands. -->
+      <!-- Benchmarks in the place of the tests; src/test/README.md has the commands. -->
       <id>benchmarks</id>
       <properties>
         <tests.directory>src/jmh/java</tests.directory>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The operator and its images on a whole cluster: API server, kubelet, containerd, runc, in a network
-# namespace of this machine. Writes what happened to docs/kubernetes-acceptance.md.
+# namespace of this machine. Writes what happened to target/kubernetes-acceptance.md.
 #
 # usage: operator-acceptance.sh [PAGE.md]
 #
@@ -10,7 +10,8 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$here/../../..
-page=${1:-$root/docs/kubernetes-acceptance.md}
+page=${1:-$root/target/kubernetes-acceptance.md}
+mkdir -p "$(dirname "$page")"
 lab=$here/lab/lab.py
 export PYTHONDONTWRITEBYTECODE=1
 

@@ -11,7 +11,7 @@
 #   --engines LIST   some of memory,rocksdb
 #   --results DIR    keeps what was measured of each cluster there, and does not measure it again: a run
 #                    goes on where it was stopped, and may be made in parts
-#   --write          writes docs/performance.md, from everything in the results
+#   --write          writes target/side-by-side.md, from everything in the results
 #   --etcd, --load   real etcd, with etcdctl beside it, and its load tool; built when they are not given
 #   --smoke          one round of few requests: fails when one of them does, says nothing of speed
 #   --null           etcd in the place of MetaStore: how far from 1 do equal servers come on this machine?
@@ -125,5 +125,6 @@ if [[ -n $smoke ]]; then
     echo "passed: every request of every run was answered"
     exit
 fi
+mkdir -p "$repository/target"
 python3 "$here/side_by_side/report.py" --results "$results" \
-    ${write:+--write "$repository/docs/performance.md"}
+    ${write:+--write "$repository/target/side-by-side.md"}

@@ -80,7 +80,7 @@ class Transcript:
 
     def page(self, facts):
         lines = ["# Acceptance test of the operator", "",
-                 "`src/test/kube/operator-acceptance.sh` creates this page. [kubernetes.md](kubernetes.md)",
+                 "`src/test/kube/operator-acceptance.sh` creates this page. `src/test/kube/README.md`",
                  "describes the test. If a step fails, the run ends without a page.", ""]
         lines += [f"- {fact}" for fact in facts] + [""]
         for number, step in enumerate(self.steps, 1):

@@ -9,7 +9,7 @@ HEADER = """\
 
 One member with 1 million keys. Puts at a rate are 1,000 in a second, by `metastore bench`. A pause
 is the longest that a put took of those that were due every 10 ms meanwhile.
-[measurements.md](measurements.md) has 10 million keys on RocksDB, written by `growth.sh`.
+`growth.sh` measures 10 million keys on RocksDB.
 
 | what | etcd | memory engine | RocksDB engine | goal of MetaStore |
 | --- | --- | --- | --- | --- |

@@ -11,7 +11,7 @@ load tool. The ratios are meaningful. The absolute numbers depend on the machine
 Values have 256 bytes unless stated otherwise. All servers write to the same disk and wait for it. Each round starts a new
 etcd cluster, then a MetaStore cluster with each storage engine, and runs the same tests. The first requests of new processes
 are in a separate row. All other tests start with a warm-up. The numbers are medians of {rounds}. etcd's load tool sends
-requests as fast as possible. For tests at a fixed rate, [`metastore bench`](bench.md) measures latencies from the time a
+requests as fast as possible. For tests at a fixed rate, `metastore bench` measures latencies from the time a
 request was due.
 
 To generate this page, run:
@@ -28,8 +28,7 @@ RATIOS = """\
 The figures are ratios of MetaStore to etcd. For requests per second, higher is better; for everything else, lower is
 better. The lowest and highest ratios of a round are in parentheses. "At most" is the ratio that a server without any CPU
 time would reach, because the load tool needs the processors too. "Leaves" is the server CPU time per request that would be
-sufficient for the goal. A Java gRPC server that does nothing needs 14 to 17 µs per request. [profile.md](profile.md) explains
-the rows that miss their goal.
+sufficient for the goal.
 
 | work | engine | requests per second | p50 | p99 | server CPU per request | at most | goal | leaves |
 | --- | --- | --- | --- | --- | --- | --- | --- | --- |

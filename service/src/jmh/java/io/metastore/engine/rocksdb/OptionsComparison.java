@@ -14,7 +14,7 @@ import org.rocksdb.RocksDBException;
  * Compares settings of RocksDB with those of {@link DatabaseOptions}: CPU of puts and point reads,
  * bytes on disk and memory. All of them are loaded first and then measured in turn, round by round,
  * because a machine that others use too is not equally fast from one minute to the next.
- * docs/benchmarks.md has the command, ADR 0008 the results.
+ * src/test/README.md has the command, ADR 0008 the results.
  *
  * <p>Reads that miss the budget's cache are served by the system's page cache, so that these are
  * costs of the processor and not of a disk. Each variant has a budget of its own.
