@@ -23,7 +23,6 @@ import io.metastore.events.SlowWork;
 import io.metastore.grpc.interceptor.CallInterceptors;
 import io.metastore.http.HttpAccess;
 import io.metastore.http.HttpRoutes;
-import io.metastore.http.MetricsHandler;
 import io.metastore.http.ReportedVersions;
 import io.metastore.http.VersionHandler;
 import io.metastore.http.gateway.GatewayHandler;
@@ -183,11 +182,7 @@ final class HttpProducer {
 
     @Produces
     @Singleton
-    HttpRoutes routes(
-            NodeConfig config,
-            HealthRoutes health,
-            GatewayHandler gateway,
-            PrometheusMeterRegistry registry) {
+    HttpRoutes routes(NodeConfig config, HealthRoutes health, GatewayHandler gateway) {
         ReportedVersions versions =
                 new ReportedVersions(EtcdVersion.RELEASE, EtcdVersion.CLUSTER, EtcdVersion.CLUSTER);
         return new HttpRoutes(
@@ -198,8 +193,7 @@ final class HttpProducer {
                 config.values().flag("enable-grpc-gateway")
                         ? Optional.of(gateway)
                         : Optional.empty(),
-                new VersionHandler(() -> versions),
-                new MetricsHandler(registry::scrape));
+                new VersionHandler(() -> versions));
     }
 
     /** Further client URLs pass through all that the platform does before its routes. */
@@ -217,7 +211,7 @@ final class HttpProducer {
                 options::at,
                 VertxHttpRecorder.getRootHandler(),
                 router -> {
-                    accounts.mount(router);
+                    router.route().handler(accounts);
                     health.mount(router);
                 });
     }

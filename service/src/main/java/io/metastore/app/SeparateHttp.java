@@ -8,10 +8,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.impl.ConnectionBase;
-import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import jakarta.enterprise.event.Observes;
-import jakarta.inject.Singleton;
 import java.util.Optional;
 
 /**
@@ -19,31 +16,19 @@ import java.util.Optional;
  * etcd. They redirect other requests, so that browsers and tools need no second address. Event
  * loop.
  */
-@Singleton
 final class SeparateHttp {
     private static final AttributeKey<Boolean> FOR_HTTP =
             AttributeKey.valueOf(SeparateHttp.class.getName());
-
-    /** After the route of gRPC, before all others. */
-    private static final int THIRD = Integer.MIN_VALUE + 2;
 
     private static final int TEMPORARY_REDIRECT = 307;
     private static final int UNSUPPORTED_MEDIA_TYPE = 415;
 
     private static final String ANOTHER = "use one of --listen-client-http-urls";
 
-    private final boolean apart;
     private final HttpLocation http;
 
     SeparateHttp(NodeConfig config) {
-        apart = !config.urls().listenHttp().isEmpty();
         http = new HttpLocation(config.urls().listenHttp());
-    }
-
-    void mount(@Observes Router router) {
-        if (apart) {
-            router.route().order(THIRD).handler(this::refuseOnClientUrls);
-        }
     }
 
     /** Serves all requests but those of gRPC. */
@@ -60,7 +45,7 @@ final class SeparateHttp {
         };
     }
 
-    private void refuseOnClientUrls(RoutingContext routing) {
+    void refuseOnClientUrls(RoutingContext routing) {
         HttpServerRequest request = routing.request();
         if (request.connection() instanceof ConnectionBase connection
                 && connection.channelHandlerContext().channel().hasAttr(FOR_HTTP)) {

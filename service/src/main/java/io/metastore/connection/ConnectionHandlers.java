@@ -2,12 +2,11 @@ package io.metastore.connection;
 
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.vertx.core.Handler;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.net.impl.ConnectionBase;
-import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 
 /**
@@ -22,12 +21,9 @@ import jakarta.inject.Singleton;
  * </ul>
  */
 @Singleton
-final class ConnectionHandlers {
+public final class ConnectionHandlers implements Handler<RoutingContext> {
     /** The payload of a ping; any eight bytes. */
     private static final byte[] PING = new byte[Long.BYTES];
-
-    /** Runs before all other routes. */
-    private static final int FIRST = Integer.MIN_VALUE;
 
     private final SilenceLimits silence;
 
@@ -35,11 +31,8 @@ final class ConnectionHandlers {
         this.silence = silence;
     }
 
-    void mount(@Observes Router router) {
-        router.route().order(FIRST).handler(this::prepare);
-    }
-
-    private void prepare(RoutingContext routing) {
+    @Override
+    public void handle(RoutingContext routing) {
         HttpConnection connection = routing.request().connection();
         if (connection instanceof ConnectionBase base) {
             ChannelPipeline pipeline = base.channelHandlerContext().pipeline();

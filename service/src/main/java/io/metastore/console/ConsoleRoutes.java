@@ -7,9 +7,6 @@ import io.vertx.ext.web.RoutingContext;
 
 /** Adds the console to the client port. */
 public final class ConsoleRoutes {
-    /** After gRPC, which never passes through here, and before the REST interface. */
-    private static final int THIRD = Integer.MIN_VALUE + 2;
-
     private static final int FOUND = 302;
 
     private ConsoleRoutes() {}
@@ -17,9 +14,6 @@ public final class ConsoleRoutes {
     public static void mount(Router router, ConsoleSettings settings) {
         if (settings.mode() == Mode.OFF) {
             return;
-        }
-        if (settings.mode() == Mode.READ_ONLY) {
-            router.route().order(THIRD).handler(new ReadOnlyPages());
         }
         router.route("/console*")
                 .handler(

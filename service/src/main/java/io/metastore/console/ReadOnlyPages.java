@@ -13,7 +13,7 @@ import java.util.Set;
  * Refuses what the pages of a read-only console would write. It looks at all requests before
  * anybody answers them. Event loop.
  */
-final class ReadOnlyPages implements Handler<RoutingContext> {
+public final class ReadOnlyPages implements Handler<RoutingContext> {
     private static final int FORBIDDEN = 403;
     private static final Set<HttpMethod> READS =
             Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.OPTIONS);

@@ -10,10 +10,9 @@ import io.metastore.node.NodeSettings;
 import io.quarkus.grpc.GlobalInterceptor;
 import io.quarkus.grpc.reflection.service.ReflectionServiceV1;
 import io.quarkus.grpc.reflection.service.ReflectionServiceV1alpha;
-import io.vertx.ext.web.Router;
-import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
+import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,12 +23,9 @@ final class GrpcEdge {
     /** Allowance for the size of a message beyond the maximum request size. */
     private static final int MESSAGE_OVERHEAD_BYTES = 512 * 1024;
 
-    /** After {@code ConnectionHandlers}, before all other routes. */
-    private static final int SECOND = Integer.MIN_VALUE + 1;
-
-    private final GrpcRoute route;
-
-    GrpcEdge(
+    @Produces
+    @Singleton
+    GrpcRoute route(
             @Any Instance<BindableService> services,
             @GlobalInterceptor Instance<ServerInterceptor> interceptors,
             NodeSettings settings,
@@ -38,14 +34,9 @@ final class GrpcEdge {
         var definitions = served.stream().map(BindableService::bindService).toList();
         served.add(new ReflectionServiceV1(definitions));
         served.add(new ReflectionServiceV1alpha(definitions));
-        route =
-                new GrpcRoute(
-                        new GrpcServices(served, CallInterceptors.inOrder(interceptors.stream())),
-                        settings.proposals().requestBytesMax() + MESSAGE_OVERHEAD_BYTES,
-                        work);
-    }
-
-    void mount(@Observes Router router) {
-        router.route().order(SECOND).handler(route);
+        return new GrpcRoute(
+                new GrpcServices(served, CallInterceptors.inOrder(interceptors.stream())),
+                settings.proposals().requestBytesMax() + MESSAGE_OVERHEAD_BYTES,
+                work);
     }
 }

@@ -7,21 +7,12 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
-/** The HTTP routes of the client port, except those of the REST interface. */
+/** The paths that etcd has, except {@code /metrics}. */
 public final class HttpRoutes {
-    private static final int FIRST = Integer.MIN_VALUE;
-
-    /**
-     * Before Quarkus' own route of the same path, and behind those without a path, which see the
-     * request as it was sent.
-     */
-    private static final int BEFORE_PLATFORM = Integer.MIN_VALUE + 10;
-
     private final HttpAccess access;
     private final HealthRoutes health;
     private final Optional<GatewayHandler> gateway;
     private final VersionHandler version;
-    private final MetricsHandler metrics;
 
     /**
      * @param gateway empty if the JSON gateway is disabled
@@ -30,24 +21,20 @@ public final class HttpRoutes {
             HttpAccess access,
             HealthRoutes health,
             Optional<GatewayHandler> gateway,
-            VersionHandler version,
-            MetricsHandler metrics) {
+            VersionHandler version) {
         this.access = access;
         this.health = health;
         this.gateway = gateway;
         this.version = version;
-        this.metrics = metrics;
     }
 
     /** Each route is bound to its path, so gRPC calls never pass through one. */
     public void mount(Router router) {
-        router.route().order(FIRST).handler(new TransferEncodingHandler());
         Handler<RoutingContext> guard = new AccessHandler(access);
         for (String path : new String[] {"/v3*", "/version", "/health", "/livez*", "/readyz*"}) {
             router.route(path).handler(guard);
         }
         router.route("/version").handler(version);
-        router.route("/metrics").order(BEFORE_PLATFORM).handler(metrics);
         health.mount(router);
         gateway.ifPresent(
                 handler -> {

@@ -11,7 +11,7 @@ import java.util.List;
  * Rejects unknown transfer encodings and closes the connection, because the end of such a request
  * is unknown. The transport does not do so. Event loop.
  */
-final class TransferEncodingHandler implements Handler<RoutingContext> {
+public final class TransferEncodingHandler implements Handler<RoutingContext> {
     private static final int BAD_REQUEST = 400;
     private static final int NOT_IMPLEMENTED = 501;
 

@@ -27,21 +27,12 @@ import io.metastore.rest.routing.RouteTable;
 import io.metastore.rest.session.SessionEndpoints;
 import io.metastore.rest.store.StoreEndpoints;
 import io.metastore.rest.txn.TxnEndpoints;
-import io.vertx.ext.web.Router;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 
 /** All paths of the REST interface. */
 public final class RestRoutes {
-    /**
-     * After gRPC, which never passes through here, and the console's rules; before all routes that
-     * have a path.
-     */
-    private static final int FOURTH = Integer.MIN_VALUE + 3;
-
-    private static final int LAST = Integer.MAX_VALUE;
-
     private static final List<String> ROOTS =
             List.of("/kv", "/api/v1", "/store", "/status", "/problems", "/q/openapi");
 
@@ -70,11 +61,14 @@ public final class RestRoutes {
         this.settings = settings;
     }
 
-    /** Adds the interface to the client port. */
-    public void mount(Router router) {
-        router.route().order(FOURTH).handler(handler(table(node, settings)));
-        var root = settings.storeAtRoot() ? router.route() : router.route("/");
-        root.order(LAST).handler(handler(rootTable()));
+    /** Answers at the paths of the interface, and passes other requests on. */
+    public RestHandler paths() {
+        return handler(table(node, settings));
+    }
+
+    /** Answers every request that it gets. */
+    public RestHandler root() {
+        return handler(rootTable());
     }
 
     private RestHandler handler(RouteTable routes) {

@@ -69,7 +69,8 @@ final class RestObserversTest {
                             observers,
                             SETTINGS,
                             new MessageWork(AmpleMemory::open));
-            try (HttpFixture http = new HttpFixture(routes::mount)) {
+            try (HttpFixture http =
+                    new HttpFixture(router -> router.route().handler(routes.paths()))) {
                 var request = http.request("/kv/a/b").header("X-Request-Id", "id-of-the-client");
                 var response = http.send(request.build());
                 assertThat(response.headers().firstValue("Request-Id"))

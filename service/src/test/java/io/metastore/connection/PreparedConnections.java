@@ -8,6 +8,6 @@ public final class PreparedConnections {
 
     /** Must be called before routes are added. */
     public static void on(Router router) {
-        new ConnectionHandlers(new SilenceLimits(0, 0)).mount(router);
+        router.route().handler(new ConnectionHandlers(new SilenceLimits(0, 0)));
     }
 }

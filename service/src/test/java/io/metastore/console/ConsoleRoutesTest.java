@@ -40,6 +40,9 @@ final class ConsoleRoutesTest {
         http =
                 new HttpFixture(
                         router -> {
+                            if (settings.mode() == Mode.READ_ONLY) {
+                                router.route().handler(new ReadOnlyPages());
+                            }
                             ConsoleRoutes.mount(router, settings);
                             answerOthers(router);
                         });

@@ -276,9 +276,14 @@ final class HttpRoutesTest {
                                         new GatewayLimits(1000),
                                         AmpleMemory::open,
                                         new MessageWork(AmpleMemory::open))),
-                        new VersionHandler(() -> new ReportedVersions("3.7.3", "3.7.0", "3.7.0")),
-                        new MetricsHandler(() -> "figure{label=\"a\",} 1.0\n"));
-        return new HttpFixture(routes::mount);
+                        new VersionHandler(() -> new ReportedVersions("3.7.3", "3.7.0", "3.7.0")));
+        var metrics = new MetricsHandler(() -> "figure{label=\"a\",} 1.0\n");
+        return new HttpFixture(
+                router -> {
+                    router.route().handler(new TransferEncodingHandler());
+                    router.route("/metrics").handler(metrics);
+                    routes.mount(router);
+                });
     }
 
     private record Recording(Queue<String> observed) implements HealthObserver {

@@ -55,7 +55,9 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
         member = started;
         Node node = member.node();
         var routes = new RestRoutes(node, node.services().callers(), List.of(), SETTINGS, WORK);
-        http = new HttpFixture(routes::mount);
+        http =
+                new HttpFixture(
+                        router -> router.route().handler(routes.paths()).handler(routes.root()));
     }
 
     @Override

@@ -5,10 +5,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.vertx.core.Handler;
 import io.vertx.core.net.impl.ConnectionBase;
-import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 
@@ -16,10 +15,7 @@ import jakarta.inject.Singleton;
  * Starts to count the message memory of each client connection with its first request. Event loop.
  */
 @Singleton
-public final class ConnectionAccounts {
-    /** Runs before all other routes. */
-    private static final int FIRST = Integer.MIN_VALUE;
-
+public final class ConnectionAccounts implements Handler<RoutingContext> {
     /** Resolved with the first request, because the routes exist before the node. */
     private final Provider<MessageMemory> memory;
 
@@ -28,11 +24,8 @@ public final class ConnectionAccounts {
     }
 
     /** Every router needs this, also that of an address with few routes. */
-    public void mount(@Observes Router router) {
-        router.route().order(FIRST).handler(this::count);
-    }
-
-    private void count(RoutingContext routing) {
+    @Override
+    public void handle(RoutingContext routing) {
         if (routing.request().connection() instanceof ConnectionBase connection) {
             open(connection.channelHandlerContext());
         }

@@ -48,7 +48,7 @@ final class BodyMemoryTest {
     }
 
     private void mount(Router router) {
-        new ConnectionAccounts(() -> memory).mount(router);
+        router.route().handler(new ConnectionAccounts(() -> memory));
         var methods =
                 new GatewayMethods(
                         List.of(
