@@ -149,8 +149,8 @@
       </properties>
     </profile>
     <profile>
-      <!-- Scenarios with a released program: -Prelease -De2e.release=<what src/test/tools/release.sh prints> -->
-      <id>release</id>
+      <!-- Scenarios with a released program: -Pupgrades -De2e.release=<what src/test/tools/release.sh prints> -->
+      <id>upgrades</id>
       <properties>
         <e2e.without.release>none</e2e.without.release>
       </properties>

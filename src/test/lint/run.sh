@@ -20,7 +20,7 @@ cd "$here/../../.."
 
 # The files of this commit are exempt, also after a move.
 exempt=639ab56f
-tests='(^|/)src/test/'
+tests='(^|/)src/(test|fixtures)/'
 python_checkers=(ruff==0.17.5 mypy==2.4.1)
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/metastore/lint
 

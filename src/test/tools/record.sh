@@ -19,7 +19,7 @@ src/test/tools/record-surface.sh
 # RocksDB writes the name of the host into its tables, so the members get another one in a namespace.
 if ! unshare --map-current-user --keep-caps --uts sh -c 'hostname localhost && exec "$@"' record \
     ./mvnw -B -ntp verify -pl src/test -am -DskipUnitTests -Dfailsafe.failIfNoSpecifiedTests=false \
-    -Prelease -Dit.test=Recorder "-De2e.release=$release" "-De2e.commit=$commit"; then
+    -Pupgrades -Dit.test=Recorder "-De2e.release=$release" "-De2e.commit=$commit"; then
     rm -rf "$recording"
     exit 1
 fi
