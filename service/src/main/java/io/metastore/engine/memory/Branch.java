@@ -9,14 +9,14 @@ final class Branch extends TreeNode {
     final long[] counts;
 
     Branch(long epoch, int entriesMax) {
-        super(epoch, entriesMax, new byte[entriesMax][]);
+        super(epoch, entriesMax);
         this.children = new TreeNode[entriesMax];
         this.counts = new long[entriesMax];
     }
 
     /** Creates the new root after the old root was split. */
     static Branch above(TreeNode left, TreeNode right) {
-        Branch branch = new Branch(left.epoch, left.entriesMax);
+        Branch branch = new Branch(left.epoch, left.entriesMax());
         branch.insert(0, left);
         branch.insert(1, right);
         return branch;
@@ -51,7 +51,7 @@ final class Branch extends TreeNode {
         if (this.epoch == epoch) {
             return this;
         }
-        Branch copy = new Branch(epoch, entriesMax);
+        Branch copy = new Branch(epoch, entriesMax());
         copy.takeFrom(this, 0, 0, size);
         copy.size = size;
         return copy;
@@ -68,7 +68,7 @@ final class Branch extends TreeNode {
             return null;
         }
         counts[position] = child.count();
-        if (size < entriesMax) {
+        if (size < entriesMax()) {
             insert(position + 1, split);
             return null;
         }
@@ -77,7 +77,7 @@ final class Branch extends TreeNode {
 
     private Branch splitAndInsert(int position, TreeNode child, boolean rightEdge) {
         int splitPoint = splitPoint(position, rightEdge);
-        Branch right = new Branch(epoch, entriesMax);
+        Branch right = new Branch(epoch, entriesMax());
         moveTail(splitPoint, right);
         if (position < splitPoint) {
             insert(position, child);
@@ -99,15 +99,6 @@ final class Branch extends TreeNode {
         }
     }
 
-    void replaceLeaf(byte[] key, Leaf leaf) {
-        int position = childOf(key);
-        if (children[position] instanceof Leaf) {
-            children[position] = leaf;
-        } else {
-            ((Branch) editableChild(position, epoch)).replaceLeaf(key, leaf);
-        }
-    }
-
     /**
      * Repairs the tree after a child became too small. It merges the child with a neighbor if both
      * fit in one node, and otherwise balances the two. A small child on the right edge stays as it
@@ -121,7 +112,7 @@ final class Branch extends TreeNode {
             return;
         }
         int left = position == size - 1 ? position - 1 : position;
-        if (children[left].size + children[left + 1].size <= entriesMax) {
+        if (children[left].size + children[left + 1].size <= entriesMax()) {
             editableChild(left, epoch).append(children[left + 1]);
             counts[left] += counts[left + 1];
             takeFrom(this, left + 2, left + 1, size - left - 2);

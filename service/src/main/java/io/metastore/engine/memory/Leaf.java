@@ -3,57 +3,13 @@ package io.metastore.engine.memory;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A leaf: rows in the order of their keys. The keys, the values or both can be {@linkplain
- * HistoryPacker packed}. Such a leaf never changes, not even in its own epoch.
- */
+/** A leaf: rows in the order of their keys. */
 final class Leaf extends TreeNode {
-    private static final byte[][] NO_KEYS = {};
-
-    /** The value of each row; null if it is packed. */
     final byte[][] values;
 
-    private final @Nullable PackedKeys packedKeys;
-    private final @Nullable PackedValues packedValues;
-
     Leaf(long epoch, int entriesMax) {
-        super(epoch, entriesMax, new byte[entriesMax][]);
+        super(epoch, entriesMax);
         this.values = new byte[entriesMax][];
-        this.packedKeys = null;
-        this.packedValues = null;
-    }
-
-    private Leaf(
-            Leaf rows,
-            @Nullable PackedKeys packedKeys,
-            byte[][] values,
-            @Nullable PackedValues packedValues) {
-        super(rows.epoch, rows.entriesMax, packedKeys == null ? rows.unpackedKeys() : NO_KEYS);
-        this.size = rows.size;
-        this.values = values;
-        this.packedKeys = packedKeys;
-        this.packedValues = packedValues;
-    }
-
-    /** Returns a leaf with the same rows whose keys are packed; this one if that saves nothing. */
-    Leaf packed() {
-        PackedKeys packed = PackedKeys.of(unpackedKeys(), size);
-        return packed == null
-                ? this
-                : new Leaf(this, packed, Arrays.copyOf(values, size), packedValues);
-    }
-
-    /**
-     * Returns a leaf with the same rows, whose keys are packed if that saves memory.
-     *
-     * @param kept the values that are not packed, and null for the others
-     */
-    Leaf packed(byte[][] kept, PackedValues others) {
-        return new Leaf(this, PackedKeys.of(unpackedKeys(), size), kept, others);
-    }
-
-    boolean isPacked() {
-        return packedKeys != null || packedValues != null;
     }
 
     @Override
@@ -61,58 +17,17 @@ final class Leaf extends TreeNode {
         return size;
     }
 
-    byte[] key(int position) {
-        return packedKeys == null ? keys[position] : packedKeys.key(position);
-    }
-
-    /**
-     * The position of the first key that is greater than or equal to the given one; {@code size} if
-     * there is none.
-     */
-    int lowerBound(byte[] key) {
-        int low = 0;
-        int high = size;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (Arrays.compareUnsigned(key(middle), key) < 0) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
-    }
-
     byte @Nullable [] valueOf(byte[] key) {
         int position = lowerBound(key);
-        return holds(position, key) ? valueAt(position) : null;
-    }
-
-    private byte[] valueAt(int position) {
-        byte[] value = values[position];
-        return value == null && packedValues != null ? packedValues.value(position) : value;
-    }
-
-    /** The values of all rows. Callers must not modify the array. */
-    byte[][] unpackedValues() {
-        if (packedValues == null) {
-            return values;
-        }
-        byte[][] unpacked = values.clone();
-        packedValues.fill(unpacked);
-        return unpacked;
-    }
-
-    private byte[][] unpackedKeys() {
-        return packedKeys == null ? keys : packedKeys.all(size);
+        return holds(position, key) ? values[position] : null;
     }
 
     @Override
     Leaf editable(long epoch) {
-        if (this.epoch == epoch && !isPacked()) {
+        if (this.epoch == epoch) {
             return this;
         }
-        Leaf copy = new Leaf(epoch, entriesMax);
+        Leaf copy = new Leaf(epoch, entriesMax());
         copy.takeFrom(this, 0, 0, size);
         copy.size = size;
         return copy;
@@ -127,12 +42,12 @@ final class Leaf extends TreeNode {
             values[position] = value;
             return null;
         }
-        if (size < entriesMax) {
+        if (size < entriesMax()) {
             insert(position, key, value);
             return null;
         }
         int splitPoint = splitPoint(position, rightEdge);
-        Leaf right = new Leaf(epoch, entriesMax);
+        Leaf right = new Leaf(epoch, entriesMax());
         moveTail(splitPoint, right);
         if (position < splitPoint) {
             insert(position, key, value);
@@ -150,7 +65,7 @@ final class Leaf extends TreeNode {
     }
 
     private boolean holds(int position, byte[] key) {
-        return position < size && Arrays.equals(key(position), key);
+        return position < size && Arrays.equals(keys[position], key);
     }
 
     private boolean isAfterAll(byte[] key) {
@@ -167,8 +82,8 @@ final class Leaf extends TreeNode {
     @Override
     void takeFrom(TreeNode node, int start, int target, int entries) {
         Leaf source = (Leaf) node;
-        System.arraycopy(source.unpackedKeys(), start, keys, target, entries);
-        System.arraycopy(source.unpackedValues(), start, values, target, entries);
+        System.arraycopy(source.keys, start, keys, target, entries);
+        System.arraycopy(source.values, start, values, target, entries);
     }
 
     @Override

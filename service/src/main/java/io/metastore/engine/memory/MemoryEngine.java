@@ -19,16 +19,10 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #sizeBytes} is the size of keys and values plus an estimated overhead per row. It does
  * not count the values of {@link Keyspace#LATEST}, because {@link Keyspace#HISTORY} has the same
  * arrays: writers put the same array in both rows, and {@link #restore} shares equal arrays again.
- * It does not count older states that only snapshots refer to, and it counts the values of old
- * versions as if {@link HistoryPacker} did not compress them.
+ * It does not count older states that only snapshots refer to.
  */
 public final class MemoryEngine implements Engine {
     private static final int NODE_ENTRIES_MAX = 64;
-
-    /** Enough for clusters that renew some thousand keys in turn, such as the leases of nodes. */
-    private static final int RECENT_ROWS = 16 * 1024;
-
-    private static final int PACKED_PERCENT_MAX = 50;
 
     private final int nodeEntriesMax;
     private final ReentrantLock writer = new ReentrantLock();
@@ -36,21 +30,17 @@ public final class MemoryEngine implements Engine {
     /** The newest write epoch, which is unique to each batch. Guarded by the writer lock. */
     private long epoch;
 
-    /** Guarded by the writer lock. */
-    private HistoryPacker packer;
-
     private volatile @Nullable State state;
 
     public MemoryEngine() {
-        this(NODE_ENTRIES_MAX, new HistoryPacker(RECENT_ROWS, PACKED_PERCENT_MAX));
+        this(NODE_ENTRIES_MAX);
     }
 
-    MemoryEngine(int nodeEntriesMax, HistoryPacker packer) {
+    MemoryEngine(int nodeEntriesMax) {
         if (nodeEntriesMax < TreeNode.ENTRIES_MAX_LEAST) {
             throw new IllegalArgumentException("entries per node: " + nodeEntriesMax);
         }
         this.nodeEntriesMax = nodeEntriesMax;
-        this.packer = packer;
         this.state = State.empty(nodeEntriesMax);
     }
 
@@ -90,10 +80,7 @@ public final class MemoryEngine implements Engine {
         beginWrite();
         try {
             state();
-            HistoryPacker next = packer.restarted();
-            publish(new StateLoader(nodeEntriesMax, ++epoch, next).load(source));
-            packer.close();
-            packer = next;
+            publish(new StateLoader(nodeEntriesMax, ++epoch).load(source));
         } finally {
             endWrite();
         }
@@ -136,13 +123,7 @@ public final class MemoryEngine implements Engine {
     public void close() {
         beginWrite();
         state = null;
-        packer.close();
         endWrite();
-    }
-
-    /** Only for the thread that holds the writer lock. */
-    HistoryPacker packer() {
-        return packer;
     }
 
     void publish(State next) {

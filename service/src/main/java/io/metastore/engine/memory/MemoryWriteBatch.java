@@ -64,7 +64,6 @@ final class MemoryWriteBatch implements WriteBatch {
     @Override
     public void commit() {
         requireOpen();
-        engine.packer().advance(editor);
         engine.publish(editor.finish());
         committed = true;
     }

@@ -28,10 +28,6 @@ final class StateEditor {
         return trees[keyspace.id()].root();
     }
 
-    TreeEditor tree(Keyspace keyspace) {
-        return trees[keyspace.id()];
-    }
-
     void put(Keyspace keyspace, byte[] key, byte[] value) {
         byte[] replaced = trees[keyspace.id()].put(key, value);
         if (replaced != null) {

@@ -11,24 +11,17 @@ import org.jspecify.annotations.Nullable;
  * nodes, and all nodes except those on the right edge become full.
  */
 final class StateLoader implements SnapshotSource.RowReceiver {
-    /** About as many as a leaf has, so that packing keeps up with loading. */
-    private static final int ROWS_PER_PACKING = 64;
-
     private final StateEditor editor;
     private final SharedValues latestValues = new SharedValues();
-    private final HistoryPacker packer;
     private @Nullable Keyspace lastKeyspace;
     private byte[] lastKey = new byte[0];
-    private long historyRows;
 
-    StateLoader(int nodeEntriesMax, long epoch, HistoryPacker packer) {
-        this.packer = packer;
+    StateLoader(int nodeEntriesMax, long epoch) {
         this.editor = new StateEditor(State.empty(nodeEntriesMax), epoch);
     }
 
     State load(SnapshotSource source) {
         source.forEach(this);
-        packer.packIndex(editor);
         editor.applied(source.appliedIndex(), source.appliedTerm());
         return editor.finish();
     }
@@ -47,9 +40,6 @@ final class StateLoader implements SnapshotSource.RowReceiver {
             shared = latestValues.take(value);
         }
         editor.put(keyspace, key, shared);
-        if (keyspace == Keyspace.HISTORY && ++historyRows % ROWS_PER_PACKING == 0) {
-            packer.advance(editor);
-        }
     }
 
     private boolean isAfterLast(Keyspace last, Keyspace keyspace, byte[] key) {

@@ -23,14 +23,8 @@ final class TreeCursor implements Cursor {
     private int position;
     private int stop;
     private boolean lastLeaf;
-    private int row;
     private byte @Nullable [] key;
-
-    /** Null if there is no row, or if its value is packed. */
     private byte @Nullable [] value;
-
-    /** The values of the current leaf after a packed one was read. */
-    private byte @Nullable [][] unpacked;
 
     TreeCursor(TreeNode root, byte[] from, byte @Nullable [] to, Direction direction) {
         this.from = from;
@@ -61,9 +55,8 @@ final class TreeCursor implements Cursor {
                 return false;
             }
         }
-        key = leaf.key(position);
+        key = leaf.keys[position];
         value = leaf.values[position];
-        row = position;
         position += step;
         return true;
     }
@@ -75,12 +68,6 @@ final class TreeCursor implements Cursor {
 
     @Override
     public byte[] value() {
-        if (value == null && key != null) {
-            if (unpacked == null) {
-                unpacked = leaf.unpackedValues();
-            }
-            value = unpacked[row];
-        }
         return current(value);
     }
 
@@ -146,7 +133,6 @@ final class TreeCursor implements Cursor {
 
     /** Moves to the start of the leaf, in scan direction, and finds the end of the scan in it. */
     private void enterLeaf() {
-        unpacked = null;
         if (step > 0) {
             position = 0;
             stop = to == null || isBelow(leaf.size - 1, to) ? leaf.size : leaf.lowerBound(to);
@@ -159,6 +145,6 @@ final class TreeCursor implements Cursor {
     }
 
     private boolean isBelow(int row, byte[] bound) {
-        return leaf.size > 0 && Arrays.compareUnsigned(leaf.key(row), bound) < 0;
+        return leaf.size > 0 && Arrays.compareUnsigned(leaf.keys[row], bound) < 0;
     }
 }

@@ -13,10 +13,6 @@ final class TreeEditor {
         this.epoch = epoch;
     }
 
-    long epoch() {
-        return epoch;
-    }
-
     /** The current tree. It may change in place until the epoch ends. */
     TreeNode root() {
         return root;
@@ -46,12 +42,6 @@ final class TreeEditor {
             root = branch.children[0];
         }
         return value;
-    }
-
-    /** Replaces the leaf that covers the key by one with the same rows. It must not be the root. */
-    void replaceLeaf(byte[] key, Leaf leaf) {
-        root = root.editable(epoch);
-        ((Branch) root).replaceLeaf(key, leaf);
     }
 
     /** Called by the leaf when it replaces the value of a row. */

@@ -2,6 +2,7 @@ package io.metastore.engine.memory;
 
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,18 +30,15 @@ abstract sealed class TreeNode permits Leaf, Branch {
 
     /**
      * In a leaf: the keys of the rows. In a branch: for each child, a lower bound of its keys that
-     * is greater than all keys of the previous child. Searches ignore the first one. Empty in a
-     * leaf whose keys are packed.
+     * is greater than all keys of the previous child. Searches ignore the first one.
      */
     final byte[][] keys;
 
-    final int entriesMax;
     int size;
 
-    TreeNode(long epoch, int entriesMax, byte[][] keys) {
+    TreeNode(long epoch, int entriesMax) {
         this.epoch = epoch;
-        this.entriesMax = entriesMax;
-        this.keys = keys;
+        this.keys = new byte[entriesMax][];
     }
 
     /** The number of rows below this node. */
@@ -101,9 +99,13 @@ abstract sealed class TreeNode permits Leaf, Branch {
         truncate(start);
     }
 
+    final int entriesMax() {
+        return keys.length;
+    }
+
     /** Nodes with fewer entries are merged or balanced. */
     final int entriesMin() {
-        return entriesMax / 4;
+        return keys.length / 4;
     }
 
     /**
@@ -114,32 +116,31 @@ abstract sealed class TreeNode permits Leaf, Branch {
         return rightEdge && position == size ? size : size / 2;
     }
 
-    /** The value of a row, or null. */
-    final byte @Nullable [] get(byte[] key) {
-        return leafOf(key).valueOf(key);
+    /**
+     * The position of the first key that is greater than or equal to the given one; {@code size} if
+     * there is none.
+     */
+    final int lowerBound(byte[] key) {
+        int low = 0;
+        int high = size;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (Arrays.compareUnsigned(keys[middle], key) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
-    /** The leaf that contains the key if any does. */
-    final Leaf leafOf(byte[] key) {
+    /** The value of a row, or null. */
+    final byte @Nullable [] get(byte[] key) {
         TreeNode node = this;
         while (node instanceof Branch branch) {
             node = branch.children[branch.childOf(key)];
         }
-        return (Leaf) node;
-    }
-
-    /** The lower bound of the leaf after the one that covers the key; null if that is the last. */
-    final byte @Nullable [] boundAfter(byte[] key) {
-        byte[] bound = null;
-        TreeNode node = this;
-        while (node instanceof Branch branch) {
-            int child = branch.childOf(key);
-            if (child + 1 < branch.size) {
-                bound = branch.keys[child + 1];
-            }
-            node = branch.children[child];
-        }
-        return bound;
+        return ((Leaf) node).valueOf(key);
     }
 
     /** The number of rows with a smaller key. */
@@ -153,7 +154,7 @@ abstract sealed class TreeNode permits Leaf, Branch {
             }
             node = branch.children[child];
         }
-        return rank + ((Leaf) node).lowerBound(key);
+        return rank + node.lowerBound(key);
     }
 
     /** The number of rows with {@code from <= key < to}. */

@@ -11,13 +11,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.TestInfo;
 
-/**
- * The same with nodes so small that the trees become deep, and a look at their shape. All versions
- * are packed, even if they take more memory then.
- */
+/** The same with nodes so small that the trees become deep, and a look at their shape. */
 class MemoryEngineDeepTreeTest extends EngineContract {
-    private final MemoryEngine engine =
-            new MemoryEngine(TreeNode.ENTRIES_MAX_LEAST, new HistoryPacker(0, 100_000));
+    private final MemoryEngine engine = new MemoryEngine(TreeNode.ENTRIES_MAX_LEAST);
 
     @Override
     protected Engine open(Path directory) {

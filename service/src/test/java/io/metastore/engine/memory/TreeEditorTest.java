@@ -124,7 +124,6 @@ class TreeEditorTest {
             for (int change = random.nextInt(200); change > 0; change--) {
                 changeOnce(editor, model, random.nextInt(keys), random.nextInt(4) > 0 == growing);
             }
-            packOneLeaf(editor, key(random.nextInt(keys)));
             root = editor.root();
             check(root, model, random, keys);
             if (random.nextInt(10) == 0) {
@@ -138,12 +137,6 @@ class TreeEditorTest {
 
     static LongStream seeds() {
         return Seeds.of(200);
-    }
-
-    private static void packOneLeaf(TreeEditor editor, byte[] key) {
-        if (editor.root() instanceof Branch root) {
-            editor.replaceLeaf(key, root.leafOf(key).packed());
-        }
     }
 
     private static void changeOnce(

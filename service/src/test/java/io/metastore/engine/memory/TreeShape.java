@@ -15,8 +15,6 @@ final class TreeShape {
     private final List<byte[]> rows = new ArrayList<>();
     private int nodes;
     private int leaves;
-    private int packedRows;
-    private int packedKeys;
     private int leafHeight = -1;
 
     private TreeShape() {}
@@ -40,14 +38,6 @@ final class TreeShape {
 
     int leaves() {
         return leaves;
-    }
-
-    int packedRows() {
-        return packedRows;
-    }
-
-    int packedKeys() {
-        return packedKeys;
     }
 
     int height() {
@@ -76,7 +66,7 @@ final class TreeShape {
             assertThat(branch.counts[i]).as("count of a child").isEqualTo(rowsOfChild);
             count += rowsOfChild;
         }
-        assertThat(Arrays.asList(branch.children).subList(branch.size, branch.entriesMax))
+        assertThat(Arrays.asList(branch.children).subList(branch.size, branch.entriesMax()))
                 .as("unused children")
                 .allMatch(Objects::isNull);
         return count;
@@ -86,12 +76,9 @@ final class TreeShape {
         leaves++;
         assertThat(leafHeight == -1 || leafHeight == depth).as("all leaves at one level").isTrue();
         leafHeight = depth;
-        packedKeys += leaf.keys.length == 0 ? leaf.size : 0;
-        byte[][] unpacked = leaf.unpackedValues();
         for (int i = 0; i < leaf.size; i++) {
-            byte[] key = leaf.key(i);
-            assertThat(unpacked[i]).isNotNull();
-            packedRows += leaf.values[i] == null ? 1 : 0;
+            byte[] key = leaf.keys[i];
+            assertThat(leaf.values[i]).isNotNull();
             assertThat(low == null || Arrays.compareUnsigned(low, key) <= 0).as("low").isTrue();
             assertThat(high == null || Arrays.compareUnsigned(key, high) < 0).as("high").isTrue();
             byte[] before = rows.isEmpty() ? null : rows.get(rows.size() - 1);
@@ -100,7 +87,7 @@ final class TreeShape {
                     .isTrue();
             rows.add(key);
         }
-        assertThat(Arrays.asList(leaf.values).subList(leaf.size, leaf.values.length))
+        assertThat(Arrays.asList(leaf.values).subList(leaf.size, leaf.entriesMax()))
                 .as("unused values")
                 .allMatch(Objects::isNull);
         return leaf.size;
@@ -110,10 +97,9 @@ final class TreeShape {
         if (depth > 0) {
             assertThat(node.size)
                     .as("entries of a node")
-                    .isBetween(rightEdge ? 1 : node.entriesMin(), node.entriesMax);
+                    .isBetween(rightEdge ? 1 : node.entriesMin(), node.entriesMax());
         }
-        int keys = node.keys.length;
-        assertThat(Arrays.asList(node.keys).subList(Math.min(node.size, keys), keys))
+        assertThat(Arrays.asList(node.keys).subList(node.size, node.entriesMax()))
                 .as("unused keys")
                 .allMatch(Objects::isNull);
     }
