@@ -10,6 +10,8 @@ import {ProblemNotice} from './parts/problem-notice.js';
 import {useResource} from './parts/state.js';
 import {read} from './routes.js';
 
+const load = page => import(`./pages/${page.name}.js`);
+
 /** The page of the present address, loaded when it is first needed. */
 function useRoute() {
   const [route, setRoute] = useState(null);
@@ -17,7 +19,7 @@ function useRoute() {
     const open = async () => {
       const {hash} = location;
       const {page, params} = read(hash);
-      const Page = await page.load().then(module => module.default, () => NotLoaded);
+      const Page = await load(page).then(module => module.default, () => NotLoaded);
       if (hash !== location.hash) return;
       setRoute({page, params, Page, id: page.main ? hash : page.name});
       document.title = `${t(`page.${page.name}`)} – ${document.body.dataset.label || 'MetaStore'}`;
@@ -65,6 +67,6 @@ function App() {
 }
 
 // The page's own files come at the same time as the texts.
-read(location.hash).page.load().catch(() => {});
+load(read(location.hash).page).catch(() => {});
 await applyPreferences();
 render(html`<${App} />`, document.body);

@@ -1,19 +1,19 @@
 import {base64url, fromBase64} from './parts/bytes.js';
 
 /**
- * The pages in the order of the navigation. `main` names the parameter that stands in the path:
- * #/key/<base64url>. All others follow a question mark; bytes have a name that ends in 64.
+ * The pages in the order of the navigation; each is pages/<name>.js. `main` names the parameter that stands in the
+ * path: #/key/<base64url>. All others follow a question mark; bytes have a name that ends in 64.
  */
 export const PAGES = [
-  {name: 'overview', load: () => import('./pages/overview.js')},
-  {name: 'keys', main: 'prefix', load: () => import('./pages/keys.js')},
-  {name: 'key', main: 'key', within: 'keys', load: () => import('./pages/key.js')},
-  {name: 'changes', load: () => import('./pages/changes.js')},
-  {name: 'leases', load: () => import('./pages/leases.js')},
-  {name: 'locks', load: () => import('./pages/locks.js')},
-  {name: 'members', load: () => import('./pages/members.js')},
-  {name: 'access', load: () => import('./pages/access.js')},
-  {name: 'maintenance', load: () => import('./pages/maintenance.js')},
+  {name: 'overview'},
+  {name: 'keys', main: 'prefix'},
+  {name: 'key', main: 'key', within: 'keys'},
+  {name: 'changes'},
+  {name: 'leases'},
+  {name: 'locks'},
+  {name: 'members'},
+  {name: 'access'},
+  {name: 'maintenance'},
 ];
 
 const named = name => PAGES.find(page => page.name === name);
