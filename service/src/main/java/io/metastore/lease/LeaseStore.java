@@ -124,8 +124,12 @@ public final class LeaseStore {
         return LeaseRows.attachedKey(view, id, from);
     }
 
+    /** Invariant: the set has the same leases as the rows. One that it lacks would never expire. */
     void replaced(@Nullable Lease before, @Nullable Lease after) {
-        if (before != null && byExpiry.remove(before)) {
+        if (before != null) {
+            if (!byExpiry.remove(before)) {
+                throw new IllegalStateException(before + " is stored, but waits for no expiry");
+            }
             count.decrementAndGet();
         }
         if (after != null && byExpiry.add(after)) {

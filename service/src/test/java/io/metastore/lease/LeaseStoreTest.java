@@ -50,6 +50,18 @@ final class LeaseStoreTest {
     }
 
     @Test
+    void a_stored_lease_that_would_never_expire_is_noticed() {
+        try (WriteBatch batch = engine.begin()) {
+            new LeaseStore(engine).write(batch).grant(7, 60);
+            batch.commit();
+        }
+
+        assertThatThrownBy(() -> write(w -> w.revoke(7)))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("id=7");
+    }
+
+    @Test
     void an_id_that_is_taken_is_refused() {
         write(w -> w.grant(7, 60));
 
