@@ -21,6 +21,8 @@
     <module>format.xml</module>
     <module>api</module>
     <module>client</module>
+    <module>common</module>
+    <module>cli</module>
     <module>service</module>
     <module>operator</module>
     <module>quarkus/runtime</module>
@@ -77,6 +79,7 @@
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
+    <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <dependency-plugin.version>3.7.0</dependency-plugin.version>
     <exec-plugin.version>3.5.1</exec-plugin.version>
@@ -111,6 +114,16 @@
       <dependency>
         <groupId>io.metastore</groupId>
         <artifactId>metastore-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.metastore</groupId>
+        <artifactId>metastore-common</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.metastore</groupId>
+        <artifactId>metastore-cli</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -264,6 +277,25 @@
               </path>
             </annotationProcessorPaths>
           </configuration>
+        </plugin>
+        <plugin>
+          <!-- Helpers for the tests of several modules. A JAR of them would be missing when tests are skipped. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>${build-helper-plugin.version}</version>
+          <configuration>
+            <sources>
+              <source>../common/src/fixtures/java</source>
+            </sources>
+          </configuration>
+          <executions>
+            <execution>
+              <id>fixtures</id>
+              <goals>
+                <goal>add-test-source</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>

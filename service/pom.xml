@@ -25,7 +25,7 @@
   <dependencies>
     <dependency>
       <groupId>io.metastore</groupId>
-      <artifactId>metastore-api</artifactId>
+      <artifactId>metastore-cli</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>
@@ -46,15 +46,6 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java-util</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <!-- Latencies of metastore bench; the version is the one that the metrics bring. -->
-      <groupId>org.hdrhistogram</groupId>
-      <artifactId>HdrHistogram</artifactId>
     </dependency>
     <dependency>
       <!-- Backups in S3, for the tools alone (docs/adr/0023). -->
@@ -81,10 +72,6 @@
       <artifactId>ssooidc</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <dependency>
-      <groupId>org.yaml</groupId>
-      <artifactId>snakeyaml</artifactId>
-    </dependency>
 
     <!-- Consensus: the library and, by name, what it needs (docs/adr/0001). -->
     <dependency>
@@ -109,10 +96,6 @@
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
     </dependency>
     <!-- Sockets in the file system (unix://); loaded only when they are asked for. -->
@@ -127,11 +110,6 @@
       <artifactId>netty-transport-native-epoll</artifactId>
       <classifier>linux-aarch_64</classifier>
       <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <!-- Reads keys and writes certificates in PEM format, which Java cannot (docs/adr/0030). -->
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcpkix-jdk18on</artifactId>
     </dependency>
     <dependency>
       <!-- Signs and verifies JSON Web Tokens (docs/adr/0031). -->
@@ -182,7 +160,24 @@
         </includes>
       </resource>
     </resources>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
+      <testResource>
+        <directory>../common/src/fixtures/resources</directory>
+      </testResource>
+    </testResources>
     <plugins>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <configuration>
+          <sources combine.children="append">
+            <source>../cli/src/fixtures/java</source>
+          </sources>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
@@ -198,33 +193,9 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- For the descriptors of Kubernetes' objects, see below. The jars stay out of the program. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <execution>
-            <id>kubernetes-classes</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/kubernetes</outputDirectory>
-              <stripVersion>true</stripVersion>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>io.kubernetes</groupId>
-                  <artifactId>client-java-proto</artifactId>
-                  <version>${kubernetes-client.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.google.protobuf</groupId>
-                  <artifactId>protobuf-java</artifactId>
-                  <version>${protobuf.version}</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
           <execution>
             <!-- The libraries of the console, with their licences (docs/adr/0039). -->
             <id>console-libraries</id>
@@ -279,28 +250,10 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The descriptors of Kubernetes' objects (docs/adr/0033), and the class archive of the JVM at
-             hand, next to the program (docs/adr/0025). -->
+        <!-- The class archive of the JVM at hand, next to the program (docs/adr/0025). -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
-          <execution>
-            <id>kubernetes-descriptors</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>-cp</argument>
-                <argument>${project.build.directory}/kubernetes/*</argument>
-                <argument>${project.basedir}/src/build/java/KubernetesDescriptors.java</argument>
-                <argument>${project.build.directory}/kubernetes/client-java-proto.jar</argument>
-                <argument>${project.build.outputDirectory}/io/metastore/kubernetes/descriptors.gz</argument>
-              </arguments>
-            </configuration>
-          </execution>
           <execution>
             <id>class-archive</id>
             <phase>package</phase>

@@ -30,6 +30,11 @@
     </dependency>
     <dependency>
       <groupId>io.metastore</groupId>
+      <artifactId>metastore-common</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.metastore</groupId>
       <artifactId>metastore-api</artifactId>
       <scope>test</scope>
     </dependency>

@@ -6,8 +6,9 @@ built=$root/service/target/built
 outdated() {
     [ -f "$jar" ] || return 0
     [ -f "$built" ] || built=$jar
-    [ -n "$(find "$root/pom.xml" "$root/api/pom.xml" "$root/api/src/main" "$root/service/pom.xml" \
-        "$root/service/src/main" -newer "$jar" -newer "$built" -type f | head -n 1)" ]
+    [ -n "$(cd "$root" && find pom.xml api/pom.xml api/src/main client/pom.xml client/src/main common/pom.xml \
+        common/src/main cli/pom.xml cli/src/main service/pom.xml service/src/main \
+        -newer "$jar" -newer "$built" -type f | head -n 1)" ]
 }
 
 # Turns Maven's output into short progress messages. Fails if the build failed.

@@ -91,7 +91,7 @@ test('a value is shown as text, whatever it contains', async t => {
 
 test('objects of Kubernetes are shown as kubectl shows them', async t => {
   const {page, store, open} = await openConsole(t);
-  const pod = repository('service/src/test/resources/io/metastore/kubernetes/pod.value');
+  const pod = repository('common/src/fixtures/resources/io/metastore/kubernetes/pod.value');
   await store.put('/registry/pods/default/web', await readFile(pod));
   await open('key', '/registry/pods/default/web');
   await page.locator('.value', {hasText: /apiVersion: v1\s+kind: Pod/}).waitFor();

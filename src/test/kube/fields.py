@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Writes how the JSON of Kubernetes differs from its protobuf, as its Go types say.
 
-usage: fields.py [MODULES] >service/src/main/resources/io/metastore/kubernetes/fields.txt
+usage: fields.py [MODULES] >common/src/main/resources/io/metastore/kubernetes/fields.txt
 
 MODULES is the directory k8s.io in Go's module cache, which build.sh fills. Each line has a message
 and its fields: `name` is left out of the JSON if it is zero, `name=other` has another name, and

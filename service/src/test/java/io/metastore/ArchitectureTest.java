@@ -89,7 +89,7 @@ final class ArchitectureTest {
                     .whereLayer("connection")
                     .mayOnlyBeAccessedByLayers("app", "grpc", "http", "rest")
                     .whereLayer("rest")
-                    .mayOnlyBeAccessedByLayers("app", "cli", "console")
+                    .mayOnlyBeAccessedByLayers("app", "console")
                     .whereLayer("console")
                     .mayOnlyBeAccessedByLayers("app")
                     .whereLayer("node")
@@ -111,8 +111,7 @@ final class ArchitectureTest {
                             "datadir",
                             "verification",
                             "migration",
-                            "auth",
-                            "cli")
+                            "auth")
                     .whereLayer("verification")
                     .mayOnlyBeAccessedByLayers("node", "app")
                     .whereLayer("lease")
@@ -125,7 +124,7 @@ final class ArchitectureTest {
                     .whereLayer("level")
                     .mayOnlyBeAccessedByLayers("cli", "app", "node", "apply", "member", "datadir")
                     .whereLayer("auth")
-                    .mayOnlyBeAccessedByLayers("node", "apply", "cli")
+                    .mayOnlyBeAccessedByLayers("node", "apply")
                     .whereLayer("engine")
                     .mayOnlyBeAccessedByLayers(
                             "app",
@@ -141,7 +140,7 @@ final class ArchitectureTest {
                             "datadir",
                             "migration")
                     .whereLayer("disk")
-                    .mayOnlyBeAccessedByLayers("raft.jraft", "engine", "datadir", "cli")
+                    .mayOnlyBeAccessedByLayers("raft.jraft", "engine", "datadir", "backup", "cli")
                     .whereLayer("datadir")
                     .mayOnlyBeAccessedByLayers("app", "cli")
                     .whereLayer("backup")
@@ -228,6 +227,7 @@ final class ArchitectureTest {
                                     .and(
                                             resideOutsideOfPackages(
                                                     "io.metastore.peer..",
+                                                    "io.metastore.address..",
                                                     "io.metastore.tls..",
                                                     "io.metastore.log..",
                                                     "io.metastore.api..")));

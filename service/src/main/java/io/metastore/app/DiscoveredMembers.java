@@ -1,13 +1,13 @@
 package io.metastore.app;
 
+import io.metastore.address.PeerAddress;
+import io.metastore.address.SrvRecords;
+import io.metastore.address.UrlHosts;
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.SettingException;
 import io.metastore.app.config.UrlList;
 import io.metastore.log.LogLine;
-import io.metastore.peer.PeerAddress;
-import io.metastore.peer.SrvRecords;
-import io.metastore.peer.UrlHosts;
 import io.metastore.tls.TrustSettings;
 import java.net.InetAddress;
 import java.net.URI;

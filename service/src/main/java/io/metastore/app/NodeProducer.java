@@ -1,5 +1,6 @@
 package io.metastore.app;
 
+import io.metastore.address.PeerAddress;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.SettingException;
 import io.metastore.app.config.UrlList;
@@ -22,7 +23,6 @@ import io.metastore.node.Node;
 import io.metastore.node.NodeSettings;
 import io.metastore.node.runtime.NodeDurations;
 import io.metastore.node.runtime.NodeEnvironment;
-import io.metastore.peer.PeerAddress;
 import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerLimits;
 import io.metastore.raft.jraft.JRaftConsensus;

@@ -1,9 +1,9 @@
 package io.metastore.app;
 
+import io.metastore.address.PeerAddress;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.SettingException;
 import io.metastore.app.config.UrlList;
-import io.metastore.peer.PeerAddress;
 import io.metastore.raft.Peer;
 import java.net.URI;
 import java.util.Collection;

@@ -1,12 +1,12 @@
 package io.metastore.app;
 
+import io.metastore.address.UrlHosts;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.metrics.HttpMetrics;
 import io.metastore.connection.turn.MessageWork;
 import io.metastore.events.SlowWork;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
-import io.metastore.peer.UrlHosts;
 import io.metastore.rest.RestRoutes;
 import io.metastore.rest.RestSettings;
 import io.micrometer.prometheus.PrometheusMeterRegistry;

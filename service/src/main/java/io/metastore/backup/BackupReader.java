@@ -4,6 +4,7 @@ import io.metastore.api.EtcdVersion;
 import io.metastore.bbolt.BoltBucket;
 import io.metastore.bbolt.BoltCursor;
 import io.metastore.bbolt.BoltReader;
+import io.metastore.disk.BackupDigest;
 import io.metastore.engine.Engine;
 import java.io.IOException;
 import java.io.UncheckedIOException;

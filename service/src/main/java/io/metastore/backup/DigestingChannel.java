@@ -1,5 +1,6 @@
 package io.metastore.backup;
 
+import io.metastore.disk.BackupDigest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;

@@ -1,6 +1,5 @@
 package io.metastore.cli;
 
-import io.metastore.app.config.NearestName;
 import io.metastore.app.config.SettingException;
 import io.metastore.cli.bench.BenchCommand;
 import io.metastore.cli.cert.CertCommand;
@@ -10,6 +9,7 @@ import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.text.NearestName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

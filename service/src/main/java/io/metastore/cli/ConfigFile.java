@@ -1,12 +1,12 @@
 package io.metastore.cli;
 
-import io.metastore.app.config.NearestName;
 import io.metastore.app.config.Setting;
 import io.metastore.app.config.SettingException;
 import io.metastore.app.config.SettingsTable;
 import io.metastore.cli.tool.Reasons;
 import io.metastore.cli.tool.YamlFile;
 import io.metastore.cli.tool.YamlFile.Scalar;
+import io.metastore.text.NearestName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

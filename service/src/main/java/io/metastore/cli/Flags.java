@@ -1,10 +1,10 @@
 package io.metastore.cli;
 
-import io.metastore.app.config.NearestName;
 import io.metastore.app.config.Setting;
 import io.metastore.app.config.SettingException;
 import io.metastore.app.config.SettingsTable;
 import io.metastore.app.config.ValueType;
+import io.metastore.text.NearestName;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.metastore.cli;
 
+import io.metastore.address.UrlHosts;
 import io.metastore.app.config.SettingsTable;
 import io.metastore.app.config.UnixSocket;
-import io.metastore.peer.UrlHosts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

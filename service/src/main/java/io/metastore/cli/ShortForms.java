@@ -1,9 +1,9 @@
 package io.metastore.cli;
 
+import io.metastore.address.UrlHosts;
 import io.metastore.app.config.Setting;
 import io.metastore.app.config.SettingException;
 import io.metastore.app.config.SettingsTable;
-import io.metastore.peer.UrlHosts;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.metastore.cli;
 
-import io.metastore.app.config.NearestName;
 import io.metastore.app.config.Setting;
 import io.metastore.app.config.SettingException;
 import io.metastore.app.config.SettingsTable;
+import io.metastore.text.NearestName;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

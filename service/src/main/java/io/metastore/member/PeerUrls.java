@@ -1,7 +1,7 @@
 package io.metastore.member;
 
+import io.metastore.address.UrlHosts;
 import io.metastore.api.EtcdError;
-import io.metastore.peer.UrlHosts;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.metastore.peer;
 
+import io.metastore.address.PeerAddress;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

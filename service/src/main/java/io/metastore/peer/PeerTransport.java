@@ -1,6 +1,7 @@
 package io.metastore.peer;
 
 import com.google.protobuf.MessageLite;
+import io.metastore.address.PeerAddress;
 import io.metastore.peer.RequestType.Lane;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;

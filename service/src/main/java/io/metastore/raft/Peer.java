@@ -1,7 +1,7 @@
 package io.metastore.raft;
 
+import io.metastore.address.UrlHosts;
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.peer.UrlHosts;
 import java.net.URI;
 
 /**

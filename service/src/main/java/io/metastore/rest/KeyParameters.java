@@ -1,8 +1,8 @@
 package io.metastore.rest;
 
+import io.metastore.input.Range;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.Parameters;
-import io.metastore.rest.key.Range;
 import java.util.Set;
 import java.util.TreeSet;
 

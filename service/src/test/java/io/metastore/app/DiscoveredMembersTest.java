@@ -3,11 +3,11 @@ package io.metastore.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.metastore.address.FakeNameServer;
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.NodeConfigMapping;
 import io.metastore.member.Identity;
-import io.metastore.peer.FakeNameServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

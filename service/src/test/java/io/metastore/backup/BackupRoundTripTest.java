@@ -9,6 +9,7 @@ import io.metastore.alarm.AlarmStore;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.bbolt.BoltReader;
+import io.metastore.disk.BackupDigest;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;

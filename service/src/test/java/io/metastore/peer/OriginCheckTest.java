@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.Eventually;
 import io.metastore.Ports;
+import io.metastore.address.PeerAddress;
 import io.metastore.tls.Certificates;
 import io.metastore.tls.KeyFiles;
 import io.metastore.tls.TlsSettings;

@@ -7,6 +7,7 @@ import static io.metastore.peer.TestPeers.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.StringValue;
+import io.metastore.address.PeerAddress;
 import io.metastore.peer.RequestFailure.Kind;
 import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;

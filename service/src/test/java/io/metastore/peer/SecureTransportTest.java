@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Struct;
 import io.metastore.Eventually;
 import io.metastore.Ports;
+import io.metastore.address.PeerAddress;
 import io.metastore.tls.AllowedNames;
 import io.metastore.tls.Certificates;
 import io.metastore.tls.KeyFiles;

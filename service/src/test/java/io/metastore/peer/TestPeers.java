@@ -3,6 +3,7 @@ package io.metastore.peer;
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.StringValue;
 import io.metastore.Eventually;
+import io.metastore.address.PeerAddress;
 import io.metastore.peer.RequestType.Lane;
 import java.io.IOException;
 import java.net.InetAddress;

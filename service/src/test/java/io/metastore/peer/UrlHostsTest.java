@@ -2,6 +2,7 @@ package io.metastore.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.address.UrlHosts;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.member.PeerUrls;
 import io.metastore.raft.Peer;

@@ -1,5 +1,6 @@
 package io.metastore.app.config;
 
+import io.metastore.text.NearestName;
 import io.metastore.tls.CipherSuites;
 import java.util.List;
 import java.util.Set;

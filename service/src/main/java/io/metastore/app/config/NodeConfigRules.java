@@ -1,6 +1,6 @@
 package io.metastore.app.config;
 
-import io.metastore.peer.UrlHosts;
+import io.metastore.address.UrlHosts;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.metastore.app.config;
 
-import io.metastore.peer.UrlHosts;
+import io.metastore.address.UrlHosts;
 import io.metastore.tls.AllowedNames;
 import io.metastore.tls.KeyFiles;
 import io.metastore.tls.TlsSettings;

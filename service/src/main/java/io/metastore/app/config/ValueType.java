@@ -1,5 +1,6 @@
 package io.metastore.app.config;
 
+import io.metastore.text.GoDuration;
 import java.util.List;
 
 /**

@@ -23,7 +23,7 @@ import java.util.zip.ZipEntry;
 final class ToolLibraries {
     private static final Pattern NEEDED =
             Pattern.compile(
-                    "(.*[./])?(metastore-(service|api)|bcp(kix|rov)-jdk18on|bcutil-jdk18on"
+                    "(.*[./])?(metastore-(service|api|client|common|cli)|bcp(kix|rov)-jdk18on|bcutil-jdk18on"
                             + "|failureaccess|guava|grpc-(api|context|core|netty|protobuf"
                             + "|protobuf-lite|stub|util)|gson|jackson-(annotations|core|databind)"
                             + "|netty-(buffer|codec|codec-http|codec-http2|common|handler|resolver"

@@ -1,6 +1,6 @@
 package io.metastore.raft.jraft;
 
-import io.metastore.peer.PeerAddress;
+import io.metastore.address.PeerAddress;
 import io.metastore.peer.PeerIdentity;
 import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerSettings;

@@ -1,7 +1,7 @@
 package io.metastore.rest.access;
 
+import io.metastore.input.Range;
 import io.metastore.node.auth.AuthService;
-import io.metastore.rest.key.Range;
 import io.metastore.rest.routing.Route;
 import java.util.List;
 

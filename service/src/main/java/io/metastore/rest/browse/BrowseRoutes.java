@@ -1,7 +1,7 @@
 package io.metastore.rest.browse;
 
+import io.metastore.input.Range;
 import io.metastore.node.browse.BrowseService;
-import io.metastore.rest.key.Range;
 import io.metastore.rest.routing.Route;
 import java.util.List;
 

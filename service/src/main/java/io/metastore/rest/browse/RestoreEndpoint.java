@@ -1,5 +1,6 @@
 package io.metastore.rest.browse;
 
+import io.metastore.input.Range;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.RestoreRequest;
 import io.metastore.node.browse.Restored;
@@ -9,7 +10,6 @@ import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.BytesFormat;
-import io.metastore.rest.key.Range;
 import io.metastore.rest.problem.ProblemCode;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;

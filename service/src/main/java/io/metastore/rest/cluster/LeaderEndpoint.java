@@ -1,10 +1,10 @@
 package io.metastore.rest.cluster;
 
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.input.JsonInput;
 import io.metastore.node.membership.ClusterService;
 import io.metastore.node.remote.RemoteMembers;
 import io.metastore.rest.exchange.Call;
-import io.metastore.rest.exchange.JsonInput;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Reply;
 import java.util.concurrent.CompletionStage;

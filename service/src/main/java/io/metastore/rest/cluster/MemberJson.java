@@ -2,7 +2,7 @@ package io.metastore.rest.cluster;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.rest.exchange.Ids;
+import io.metastore.input.Ids;
 import java.io.IOException;
 import java.util.List;
 

@@ -2,9 +2,9 @@ package io.metastore.rest.cluster;
 
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListRequest;
+import io.metastore.input.Ids;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterService;
-import io.metastore.rest.exchange.Ids;
 import io.metastore.rest.problem.ProblemCode;
 import java.util.List;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package io.metastore.rest.cluster;
 
 import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.api.etcdserverpb.DefragmentRequest;
+import io.metastore.input.JsonInput;
 import io.metastore.node.maintenance.CompactionService;
 import io.metastore.node.maintenance.Defragmentation;
 import io.metastore.node.remote.RemoteMembers;
 import io.metastore.rest.exchange.Call;
-import io.metastore.rest.exchange.JsonInput;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Reply;
 import java.util.concurrent.CompletionStage;

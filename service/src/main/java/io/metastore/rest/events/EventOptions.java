@@ -2,13 +2,13 @@ package io.metastore.rest.events;
 
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest.FilterType;
+import io.metastore.input.JsonInput;
+import io.metastore.input.Range;
 import io.metastore.node.access.Caller;
 import io.metastore.rest.exchange.Call;
-import io.metastore.rest.exchange.JsonInput;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.json.BytesFormat;
 import io.metastore.rest.json.EntryJson;
-import io.metastore.rest.key.Range;
 import io.metastore.rest.problem.ProblemCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

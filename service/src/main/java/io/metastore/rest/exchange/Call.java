@@ -1,9 +1,11 @@
 package io.metastore.rest.exchange;
 
 import com.google.protobuf.ByteString;
+import io.metastore.input.JsonInput;
 import io.metastore.node.access.Caller;
 import io.metastore.rest.problem.ProblemCode;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -95,8 +97,16 @@ public record Call(
 
     /** The body as a JSON object. */
     public CompletionStage<JsonInput> json() {
-        JsonInput.checkType(header("Content-Type"));
+        checkJson(header("Content-Type"));
         return Body.read(exchange.request(), JSON_GROWTH * (bodyBytesMax + JSON_EXTRA_BYTES))
                 .thenCompose(text -> exchange.work(text.size(), () -> JsonInput.parse(text)));
+    }
+
+    private static void checkJson(@Nullable String contentType) {
+        if (contentType == null
+                || !contentType.toLowerCase(Locale.ROOT).startsWith("application/json")) {
+            throw ProblemCode.MEDIA_TYPE.exception(
+                    "Content-Type must be application/json and not \"" + contentType + '"');
+        }
     }
 }

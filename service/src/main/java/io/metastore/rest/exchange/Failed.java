@@ -3,6 +3,7 @@ package io.metastore.rest.exchange;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
+import io.metastore.input.InvalidInputException;
 import io.metastore.node.access.UnavailableException;
 import io.metastore.node.runtime.Failures;
 import io.metastore.rest.json.JsonText;
@@ -31,6 +32,9 @@ public record Failed(Problem problem) implements Reply {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof ProblemException known) {
             return new Failed(known.problem());
+        }
+        if (cause instanceof InvalidInputException invalid) {
+            return new Failed(Problem.of(ProblemCode.INVALID_ARGUMENT, invalid.reason()));
         }
         if (cause instanceof EtcdException known) {
             return new Failed(EtcdProblems.of(known.error()));

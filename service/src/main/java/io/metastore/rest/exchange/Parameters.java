@@ -1,6 +1,7 @@
 package io.metastore.rest.exchange;
 
 import com.google.protobuf.ByteString;
+import io.metastore.input.Base64Bytes;
 import io.metastore.rest.problem.ProblemCode;
 import io.metastore.rest.problem.ProblemException;
 import java.util.HashMap;

@@ -1,8 +1,9 @@
 package io.metastore.rest.key;
 
 import com.google.protobuf.ByteString;
+import io.metastore.input.JsonInput;
+import io.metastore.input.LeaseChoice;
 import io.metastore.rest.exchange.Call;
-import io.metastore.rest.exchange.JsonInput;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.key.Condition.Kind;
 import java.util.ArrayList;

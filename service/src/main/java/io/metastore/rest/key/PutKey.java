@@ -1,6 +1,7 @@
 package io.metastore.rest.key;
 
 import com.google.protobuf.ByteString;
+import io.metastore.input.LeaseChoice;
 import java.util.List;
 
 /**

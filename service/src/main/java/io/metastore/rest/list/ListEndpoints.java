@@ -2,6 +2,7 @@ package io.metastore.rest.list;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
+import io.metastore.input.Range;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.CountRequest;
 import io.metastore.node.browse.KeyCount;
@@ -13,7 +14,6 @@ import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.exchange.Reply;
-import io.metastore.rest.key.Range;
 import io.metastore.rest.problem.EtcdProblems;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

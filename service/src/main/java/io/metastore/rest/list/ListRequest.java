@@ -1,9 +1,9 @@
 package io.metastore.rest.list;
 
 import com.google.protobuf.ByteString;
+import io.metastore.input.Range;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.json.BytesFormat;
-import io.metastore.rest.key.Range;
 import io.metastore.rest.key.ReadPoint;
 import java.util.List;
 

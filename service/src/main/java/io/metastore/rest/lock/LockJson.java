@@ -1,10 +1,10 @@
 package io.metastore.rest.lock;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.metastore.input.Ids;
 import io.metastore.node.lock.ListedLock;
 import io.metastore.node.lock.LockPage;
 import io.metastore.rest.exchange.ContinueToken;
-import io.metastore.rest.exchange.Ids;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.BytesFormat;

@@ -1,11 +1,11 @@
 package io.metastore.rest.session;
 
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
+import io.metastore.input.JsonInput;
 import io.metastore.node.access.Caller;
 import io.metastore.node.auth.Authentication;
 import io.metastore.node.auth.UserAccess;
 import io.metastore.rest.exchange.Call;
-import io.metastore.rest.exchange.JsonInput;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.JsonContent;

@@ -2,12 +2,13 @@ package io.metastore.rest.txn;
 
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
+import io.metastore.input.JsonInput;
+import io.metastore.input.TxnInput;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.RepeatableWrites;
 import io.metastore.node.kv.RepeatableWrites.Answer;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.Failed;
-import io.metastore.rest.exchange.JsonInput;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.BytesFormat;

@@ -2,6 +2,7 @@ package io.metastore.app.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.text.GoDuration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,8 @@ package io.metastore.cli.tool.snapshot;
 import io.metastore.backup.BackupReader;
 import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.transfer.PartialFile;
+import io.metastore.cli.tool.transfer.SnapshotTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.metastore.cli.tool.snapshot;
 
 import io.metastore.backup.BackupReader;
 import io.metastore.cli.tool.Progress;
+import io.metastore.cli.tool.transfer.SnapshotTarget;
 import io.metastore.disk.PrivateFiles;
 import io.metastore.s3.ObjectLocation;
 import io.metastore.s3.ObjectStore;

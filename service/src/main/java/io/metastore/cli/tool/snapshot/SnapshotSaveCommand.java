@@ -14,6 +14,7 @@ import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.Connection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.cli.tool.transfer.ReceivedSnapshot;
 import io.metastore.s3.ObjectStoreException;
 import java.io.IOException;
 import java.util.Iterator;

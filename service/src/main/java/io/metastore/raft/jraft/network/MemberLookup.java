@@ -1,10 +1,10 @@
 package io.metastore.raft.jraft.network;
 
 import com.google.protobuf.Empty;
+import io.metastore.address.PeerAddress;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.peer.AnswerReceiver;
 import io.metastore.peer.ClusterResponse;
-import io.metastore.peer.PeerAddress;
 import io.metastore.peer.PeerTransport;
 import io.metastore.peer.RequestFailure;
 import io.metastore.peer.RequestHandlers;

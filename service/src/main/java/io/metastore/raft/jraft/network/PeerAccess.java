@@ -1,6 +1,6 @@
 package io.metastore.raft.jraft.network;
 
-import io.metastore.peer.PeerAddress;
+import io.metastore.address.PeerAddress;
 import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerLimits;
 import io.metastore.tls.Certificates;

@@ -1,0 +1,221 @@
+package io.metastore.cli.etcdctl;
+
+import io.grpc.StatusRuntimeException;
+import io.metastore.cli.etcdctl.command.Command;
+import io.metastore.cli.etcdctl.command.Discovery;
+import io.metastore.cli.etcdctl.command.EtcdctlTls;
+import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.command.Remedy;
+import io.metastore.cli.etcdctl.command.RpcErrors;
+import io.metastore.cli.etcdctl.flags.Arguments;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
+import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.etcdctl.flags.Terminal;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.text.NearestName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Runs the commands of etcdctl. As there, the flags of all commands can come before the name of the
+ * command, and a name can be shortened as long as it is unique.
+ */
+public final class Etcdctl {
+    /** Commands that run other commands or describe them. */
+    private static final List<String> OF_PROGRAM =
+            List.of("batch", "shell", "console", "diagnose", "completion");
+
+    private static final Flag HELP = Flag.bool("help", "Show the help.").or('h');
+
+    private final String program;
+    private final Terminal terminal;
+    private final HelpText help;
+
+    /**
+     * @param program the name that the user has called, for messages
+     */
+    public Etcdctl(String program, Terminal terminal) {
+        this.program = program;
+        this.terminal =
+                program.equals(Invocation.ETCDCTL) ? terminal.withoutInteraction() : terminal;
+        this.help = new HelpText(program);
+    }
+
+    private Command create(String name) {
+        return switch (name) {
+            case "batch" -> BatchCommand.command(this::run);
+            case "shell" -> ShellCommand.command(this::run);
+            case "console" -> ConsoleCommand.command();
+            case "diagnose" -> DiagnoseCommand.command(program);
+            case "completion" ->
+                    Command.of(
+                                    "completion",
+                                    "<bash|zsh|fish|powershell>",
+                                    "Prints a script with which a shell completes commands.",
+                                    this::completion)
+                            .examples("completion bash > /etc/bash_completion.d/" + program);
+            default -> CommandTable.create(name);
+        };
+    }
+
+    /** The names of all commands. */
+    public static List<String> names() {
+        return Stream.concat(CommandTable.NAMES.stream(), OF_PROGRAM.stream()).toList();
+    }
+
+    private List<Command> commands() {
+        return names().stream().map(this::create).toList();
+    }
+
+    /** Whether there is a command with exactly this name. */
+    public static boolean hasCommand(String name) {
+        return name.equals("options") || names().contains(name);
+    }
+
+    /** Runs one command and returns its exit code. */
+    public int run(List<String> arguments) {
+        try {
+            return start(arguments);
+        } catch (CommandFailure e) {
+            terminal.note("Error: " + e.getMessage());
+            return e.exitCode();
+        } catch (StatusRuntimeException e) {
+            terminal.note("Error: " + RpcErrors.message(e));
+            return ExitCodes.ERROR;
+        } catch (ToolFailure | ToolUsageException e) {
+            terminal.note("Error: " + e.getMessage());
+            return ExitCodes.BAD_ARGUMENTS;
+        }
+    }
+
+    private int start(List<String> arguments) {
+        List<String> rest = new ArrayList<>(arguments);
+        Optional<String> first = takeWord(rest, names());
+        if (first.isEmpty() || first.get().equals("help")) {
+            return help(rest);
+        }
+        if (first.get().equals("options")) {
+            terminal.print(help.globalFlags());
+            return ExitCodes.OK;
+        }
+        Command command = find(first.get()).orElseThrow(() -> unknown(first.get()));
+        String path = command.name();
+        if (command.isGroup()) {
+            List<String> names = command.subcommands().stream().map(Command::name).toList();
+            Optional<Command> below = takeWord(rest, names).flatMap(name -> below(command, name));
+            if (below.isEmpty()) {
+                terminal.print(help.of(path, command));
+                return ExitCodes.OK;
+            }
+            return run(path + " " + below.get().name(), below.get(), rest);
+        }
+        return run(path, command, rest);
+    }
+
+    private int help(List<String> rest) {
+        Optional<Command> command = takeWord(rest, names()).flatMap(this::find);
+        terminal.print(
+                command.map(known -> help.of(known.name(), known))
+                        .orElseGet(() -> help.all(commands())));
+        return ExitCodes.OK;
+    }
+
+    private int run(String path, Command command, List<String> rest) {
+        List<Flag> flags = new ArrayList<>(Command.globalFlags());
+        flags.addAll(command.flags());
+        flags.add(HELP);
+        Arguments given = parse(path, rest, flags);
+        if (given.isOn(HELP.name())) {
+            terminal.print(help.of(path, command));
+            return ExitCodes.OK;
+        }
+        given.readVariables(Command.globalFlags(), terminal.environment());
+        Arguments arguments =
+                Discovery.resolved(
+                        program.equals(Invocation.ETCDCTL) ? EtcdctlTls.of(given) : given);
+        try (Invocation call = new Invocation(program, arguments, terminal)) {
+            return command.action().run(call);
+        } catch (CommandFailure | StatusRuntimeException e) {
+            Remedy.of(e, arguments).ifPresent(terminal::note);
+            throw e;
+        }
+    }
+
+    private Arguments parse(String path, List<String> rest, List<Flag> flags) {
+        try {
+            return Arguments.parse(rest, flags);
+        } catch (CommandFailure e) {
+            throw new CommandFailure(
+                    e.exitCode(),
+                    "%s\nRun '%s %s --help' for usage.".formatted(e.getMessage(), program, path));
+        }
+    }
+
+    /** Removes the first word that is neither a flag nor the value of a flag. */
+    private static Optional<String> takeWord(List<String> arguments, List<String> names) {
+        int place = LeadingFlags.firstWord(arguments, names);
+        return place < 0 ? Optional.empty() : Optional.of(arguments.remove(place));
+    }
+
+    private Optional<Command> find(String name) {
+        // In etcdctl, "u" is short for "user".
+        return match(names(), name.equals("u") ? "user" : name).map(this::create);
+    }
+
+    private static Optional<Command> below(Command group, String name) {
+        List<Command> commands = group.subcommands();
+        return match(commands.stream().map(Command::name).toList(), name)
+                .flatMap(
+                        found ->
+                                commands.stream()
+                                        .filter(command -> command.name().equals(found))
+                                        .findFirst());
+    }
+
+    /** The name itself, or the only one that begins with it. */
+    private static Optional<String> match(List<String> names, String start) {
+        if (names.contains(start)) {
+            return Optional.of(start);
+        }
+        List<String> longer = names.stream().filter(name -> name.startsWith(start)).toList();
+        return longer.size() == 1 ? Optional.of(longer.get(0)) : Optional.empty();
+    }
+
+    private CommandFailure unknown(String name) {
+        String suggestion =
+                NearestName.of(name, names())
+                        .map(near -> "\n\nDid you mean this?\n\t" + near + "\n")
+                        .orElse("");
+        return new CommandFailure(
+                ExitCodes.ERROR,
+                "unknown command \"%s\" for \"%s\"%s\nRun '%s --help' for usage."
+                        .formatted(name, program, suggestion, program));
+    }
+
+    private int completion(Invocation call) {
+        List<String> words = call.arguments().words();
+        if (words.size() != 1) {
+            throw new CommandFailure(ExitCodes.ERROR, "accepts 1 arg(s), received " + words.size());
+        }
+        String shell = words.get(0);
+        List<String> others = call.isEtcdctl() ? List.of() : List.of("server", "cert", "bench");
+        Completion completion = new Completion(program, others);
+        terminal.print(
+                switch (shell) {
+                    case "bash" -> completion.bash(commands());
+                    case "zsh" -> completion.zsh(commands());
+                    case "fish" -> completion.fish(commands());
+                    case "powershell" -> completion.powershell(commands());
+                    default ->
+                            throw new CommandFailure(
+                                    ExitCodes.ERROR,
+                                    "invalid argument \"%s\" for \"%s completion\""
+                                            .formatted(shell, program));
+                });
+        return ExitCodes.OK;
+    }
+}

@@ -1,0 +1,168 @@
+package io.metastore.cli.etcdctl.kv;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.RequestOp;
+import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.cli.etcdctl.command.Command;
+import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.flags.Arguments;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
+import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.etcdctl.flags.Terminal;
+import io.metastore.cli.tool.Reasons;
+import io.metastore.disk.UserText;
+import io.metastore.input.InvalidInputException;
+import io.metastore.input.TxnInput;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Runs a transaction from standard input. It has three parts, each followed by an empty line:
+ * comparisons, operations if all of them hold, and operations otherwise.
+ */
+public final class TxnCommand {
+    private static final String FILE = "file";
+
+    private TxnCommand() {}
+
+    public static Command command() {
+        return Command.of(
+                        "txn",
+                        "",
+                        "Runs a transaction from standard input: comparisons, operations if they"
+                                + " hold, and operations otherwise, each part followed by an empty"
+                                + " line.",
+                        TxnCommand::run)
+                .with(
+                        Flag.bool("interactive", "Ask for each part.").or('i'),
+                        Flag.text(
+                                        FILE,
+                                        "",
+                                        "Read the transaction from a file in the JSON of the HTTP"
+                                                + " interface; - is standard input.")
+                                .or('f'))
+                .examples(
+                        "txn -i",
+                        "txn -f change.json",
+                        "txn <<< $'mod(\"a\") = \"0\"\\n\\nput a created\\n\\nget a\\n\\n'");
+    }
+
+    private static int run(Invocation call) {
+        var unused =
+                call.arguments().words(count -> count == 0, "txn command does not accept argument");
+        String file = call.arguments().text(FILE);
+        TxnRequest txn = file.isEmpty() ? read(call) : read(Path.of(file), call.terminal());
+        call.print(new TxnAnswer(call.client().stub(KVGrpc::newBlockingStub).txn(txn)));
+        return ExitCodes.OK;
+    }
+
+    private static TxnRequest read(Path file, Terminal terminal) {
+        try {
+            if (file.toString().equals("-")) {
+                return parse(terminal.in());
+            }
+            try (UserText text = UserText.open(file)) {
+                return parse(text);
+            }
+        } catch (IOException e) {
+            throw new CommandFailure(ExitCodes.ERROR, "cannot read " + Reasons.of(file, e));
+        } catch (InvalidInputException invalid) {
+            throw new CommandFailure(ExitCodes.INVALID_INPUT, file + ": " + invalid.reason());
+        }
+    }
+
+    private static TxnRequest parse(UserText json) throws IOException {
+        return TxnInput.parse(ByteString.copyFromUtf8(String.join("\n", json.lines())));
+    }
+
+    private static TxnRequest read(Invocation call) {
+        Terminal terminal = call.terminal();
+        // People give up with Ctrl-D, but a file may lack its last line feed.
+        boolean fromFile =
+                !call.isEtcdctl()
+                        && !call.arguments().isOn("interactive")
+                        && !terminal.interaction().answers();
+        Supplier<ByteString> value =
+                () -> PutCommand.input(fromFile ? new byte[0] : terminal.readAll());
+        TxnRequest.Builder txn = TxnRequest.newBuilder();
+        if (!part(call, "compares:", line -> txn.addCompare(CompareLine.parse(line)))
+                || !part(
+                        call,
+                        "success requests (get, put, del):",
+                        line -> txn.addSuccess(operation(line, value)))) {
+            throw incomplete(call);
+        }
+        boolean ended =
+                part(
+                        call,
+                        "failure requests (get, put, del):",
+                        line -> txn.addFailure(operation(line, value)));
+        if (!ended && !fromFile) {
+            throw incomplete(call);
+        }
+        return txn.build();
+    }
+
+    /** Passes on each line up to the next empty one. Returns false if the input ends before it. */
+    private static boolean part(Invocation call, String prompt, Consumer<String> receiver) {
+        Terminal terminal = call.terminal();
+        if (call.arguments().isOn("interactive")) {
+            terminal.print(prompt + "\n");
+        }
+        for (String line = terminal.readLine(); line != null; line = terminal.readLine()) {
+            if (line.isBlank()) {
+                return true;
+            }
+            try {
+                receiver.accept(line.strip());
+            } catch (CommandFailure invalid) {
+                throw call.isEtcdctl() ? invalid : terminal.inLastLine(invalid);
+            }
+        }
+        return false;
+    }
+
+    private static CommandFailure incomplete(Invocation call) {
+        if (!call.isEtcdctl()) {
+            call.terminal().note("A transaction has three parts, each followed by an empty line.");
+        }
+        return new CommandFailure(ExitCodes.INVALID_INPUT, "EOF");
+    }
+
+    private static RequestOp operation(String line, Supplier<ByteString> value) {
+        List<String> words = QuotedWords.split(line);
+        if (words.size() < 2) {
+            throw new CommandFailure(
+                    ExitCodes.INVALID_INPUT, "invalid txn compare request: " + line);
+        }
+        List<String> rest = words.subList(1, words.size());
+        RequestOp.Builder operation = RequestOp.newBuilder();
+        return switch (words.get(0)) {
+            case "get" ->
+                    operation.setRequestRange(GetRequest.of(parse(rest, GetRequest.FLAGS))).build();
+            case "put" ->
+                    operation
+                            .setRequestPut(PutCommand.request(parse(rest, PutCommand.FLAGS), value))
+                            .build();
+            case "del" ->
+                    operation
+                            .setRequestDeleteRange(
+                                    DelCommand.request(parse(rest, DelCommand.FLAGS)))
+                            .build();
+            default -> throw invalid(line);
+        };
+    }
+
+    private static Arguments parse(List<String> words, List<Flag> flags) {
+        return Arguments.parse(words, flags);
+    }
+
+    private static CommandFailure invalid(String line) {
+        return new CommandFailure(ExitCodes.INVALID_INPUT, "invalid txn request: " + line);
+    }
+}

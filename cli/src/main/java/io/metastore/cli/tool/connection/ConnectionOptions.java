@@ -1,0 +1,231 @@
+package io.metastore.cli.tool.connection;
+
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.AbstractStub;
+import io.metastore.cli.tool.Endpoint;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.text.GoDuration;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.internal.logging.InternalLoggerFactory;
+import io.netty.util.internal.logging.JdkLoggerFactory;
+import java.io.IOException;
+import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options for connecting to a cluster, with etcdctl's names, defaults and variables. */
+public final class ConnectionOptions {
+    /** They log each failed attempt with a stack trace. The command says what failed. */
+    private static final List<Logger> LIBRARIES =
+            List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
+
+    static {
+        // Loading the log manager of members would take longer than a request.
+        InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
+        // Netty names connections after the machine and the process. Finding out takes time, and
+        // Netty prints a warning on a machine without a network.
+        System.setProperty("io.netty.machineId", "02:00:00:00:00:00");
+        System.setProperty("io.netty.processId", "1");
+        LIBRARIES.forEach(library -> library.setLevel(Level.OFF));
+    }
+
+    @Option(
+            names = "--endpoints",
+            split = ",",
+            paramLabel = "<url>",
+            defaultValue = "127.0.0.1:2379",
+            description = "Client URLs of members, separated by commas (${DEFAULT-VALUE}).")
+    private List<Endpoint> endpoints = List.of();
+
+    @Option(
+            names = "--dial-timeout",
+            paramLabel = "<duration>",
+            defaultValue = "2s",
+            description = "Timeout for connecting (2s).")
+    private Duration dialTimeout = Duration.ZERO;
+
+    @Option(
+            names = "--command-timeout",
+            paramLabel = "<duration>",
+            defaultValue = "5s",
+            description = "Timeout for a short request (5s).")
+    private Duration commandTimeout = Duration.ZERO;
+
+    @Option(
+            names = "--keepalive-time",
+            paramLabel = "<duration>",
+            defaultValue = "10s",
+            description = "Ping the server after this much inactivity, at least 10s (10s).")
+    private Duration keepAliveTime = Duration.ZERO;
+
+    @Option(
+            names = "--keepalive-timeout",
+            paramLabel = "<duration>",
+            defaultValue = "6s",
+            description = "Close the connection if a ping is not answered within this time (6s).")
+    private Duration keepAliveTimeout = Duration.ZERO;
+
+    @Mixin private TlsOptions tls = new TlsOptions();
+
+    @Mixin private final UserOptions user = new UserOptions();
+
+    /**
+     * The options of a command that reads its flags itself, and signs in itself.
+     *
+     * @param flags the value of a flag by its name without dashes; empty if there is none
+     * @throws IllegalArgumentException if an endpoint is invalid
+     */
+    public static ConnectionOptions of(UnaryOperator<String> flags) {
+        var options = new ConnectionOptions();
+        options.endpoints =
+                Arrays.stream(flags.apply("endpoints").split(","))
+                        .filter(text -> !text.isBlank())
+                        .map(Endpoint::parse)
+                        .toList();
+        options.dialTimeout = GoDuration.parse(flags.apply("dial-timeout"));
+        options.commandTimeout = GoDuration.parse(flags.apply("command-timeout"));
+        options.keepAliveTime = GoDuration.parse(flags.apply("keepalive-time"));
+        options.keepAliveTimeout = GoDuration.parse(flags.apply("keepalive-timeout"));
+        options.tls = TlsOptions.of(flags);
+        return options;
+    }
+
+    /**
+     * Chooses TLS as etcdctl does. There, {@code unix://} leaves it open too, and the scheme of the
+     * first endpoint takes precedence over the flags.
+     */
+    public void chooseTlsLikeEtcdctl() {
+        Endpoint first = endpoints.get(0);
+        boolean secure = first.usesTls() || (tls.areGiven() && !first.scheme().equals("http"));
+        endpoints =
+                endpoints.stream()
+                        .map(
+                                each ->
+                                        secure && each.isUnix()
+                                                ? new Endpoint("unixs", each.host(), 0)
+                                                : each.orWithTls(secure))
+                        .toList();
+    }
+
+    /** Whether {@code --endpoints} names none. */
+    public boolean hasNoEndpoints() {
+        return endpoints.isEmpty();
+    }
+
+    /**
+     * The given endpoints, at least one.
+     *
+     * @throws ToolUsageException if there is none
+     */
+    public List<Endpoint> endpoints() {
+        if (hasNoEndpoints()) {
+            throw new ToolUsageException("--endpoints is empty; name at least one member");
+        }
+        return endpoints.stream().map(endpoint -> endpoint.orWithTls(tls.areGiven())).toList();
+    }
+
+    /** Why the last endpoint does not respond, in words that help; empty if it does. */
+    public Optional<String> whySilent() {
+        List<Endpoint> all = endpoints();
+        try (Connection connection = connect(all.get(all.size() - 1))) {
+            return connection.whySilent(dialTimeout);
+        }
+    }
+
+    /** Applies the timeout for a short request to a stub. */
+    public <S extends AbstractStub<S>> S limited(S stub) {
+        return stub.withDeadlineAfter(commandTimeout.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    /** The timeout for a short request. */
+    public Duration commandTimeout() {
+        return commandTimeout;
+    }
+
+    /**
+     * The endpoint of a command that needs exactly one.
+     *
+     * @param what the command does, for the error message
+     */
+    public Endpoint single(String what) {
+        if (endpoints.size() != 1) {
+            throw new ToolFailure(
+                    "%s one member, but --endpoints lists %d; choose one of %s"
+                            .formatted(what, endpoints.size(), endpoints()));
+        }
+        return endpoints().get(0);
+    }
+
+    /**
+     * Reads a page that a member serves over HTTP.
+     *
+     * @param path begins with a slash
+     * @param authorization the header with the user; may be empty
+     * @throws IOException with a reason for users, if the member cannot be reached or has no such
+     *     page
+     */
+    public String page(Endpoint endpoint, String path, String authorization) throws IOException {
+        return new MemberPages(tls, (int) commandTimeout.toMillis())
+                .read(endpoint.orWithTls(tls.areGiven()), path, authorization);
+    }
+
+    /** Creates a connection, which opens with the first request. */
+    public Connection connect(Endpoint endpoint) {
+        var network = new NioEventLoopGroup(1, new DefaultThreadFactory("connection", true));
+        Class<? extends Channel> type =
+                endpoint.isUnix() ? NioDomainSocketChannel.class : NioSocketChannel.class;
+        NettyChannelBuilder builder = builder(endpoint).channelType(type).eventLoopGroup(network);
+        return new Connection(
+                endpoint, tls.hasCertificate(), builder, user.request(), Optional.of(network));
+    }
+
+    /**
+     * Creates a connection for many concurrent requests. Responses arrive on network threads, which
+     * must not block.
+     */
+    public Connection connectDirectly(Endpoint endpoint) {
+        if (endpoint.isUnix()) {
+            return connect(endpoint);
+        }
+        NettyChannelBuilder builder = builder(endpoint).directExecutor();
+        return new Connection(
+                endpoint, tls.hasCertificate(), builder, user.request(), Optional.empty());
+    }
+
+    private static NettyChannelBuilder to(Endpoint endpoint) {
+        if (!endpoint.isUnix()) {
+            return URI.create("//" + endpoint.host()).getHost() == null
+                    ? NettyChannelBuilder.forTarget(HostResolver.target(endpoint))
+                    : NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port());
+        }
+        Path socket = Path.of(endpoint.host());
+        return NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
+                // As etcd's clients do.
+                .overrideAuthority(String.valueOf(socket.getFileName()));
+    }
+
+    private NettyChannelBuilder builder(Endpoint endpoint) {
+        NettyChannelBuilder builder = to(endpoint);
+        return (endpoint.usesTls() ? builder.sslContext(tls.context()) : builder.usePlaintext())
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) dialTimeout.toMillis())
+                .keepAliveTime(keepAliveTime.toNanos(), TimeUnit.NANOSECONDS)
+                .keepAliveTimeout(keepAliveTimeout.toNanos(), TimeUnit.NANOSECONDS)
+                .maxInboundMessageSize(Integer.MAX_VALUE);
+    }
+}

@@ -1,0 +1,100 @@
+package io.metastore.input;
+
+import com.google.protobuf.ByteString;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys of a request, as etcd takes them.
+ *
+ * @param key the first key
+ * @param end the key behind the last one; empty for a single key, and a zero byte for all keys from
+ *     the first one on
+ * @param prefix what all keys begin with, if the client asked so
+ */
+public record Range(ByteString key, ByteString end, @Nullable ByteString prefix) {
+    /** The query parameters that say which keys a request is about. */
+    public static final Set<String> PARAMETERS =
+            Set.of("key", "key64", "prefix", "prefix64", "start", "start64", "end", "end64");
+
+    private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+    /** Every key. */
+    public static final Range ALL = ofPrefix(ByteString.EMPTY);
+
+    public static Range ofPrefix(ByteString prefix) {
+        return new Range(prefix.isEmpty() ? ZERO : prefix, behind(prefix), prefix);
+    }
+
+    /** The first key that does not begin with the prefix. */
+    private static ByteString behind(ByteString prefix) {
+        for (int last = prefix.size() - 1; last >= 0; last--) {
+            int next = (prefix.byteAt(last) & 0xFF) + 1;
+            if (next <= 0xFF) {
+                return prefix.substring(0, last)
+                        .concat(ByteString.copyFrom(new byte[] {(byte) next}));
+            }
+        }
+        return ZERO;
+    }
+
+    /**
+     * Reads {@code key}, {@code prefix}, or {@code start} and {@code end}.
+     *
+     * @param fields gives the bytes of a field, or null
+     * @return null if none of them is there
+     */
+    public static @Nullable Range of(Function<String, @Nullable ByteString> fields) {
+        ByteString key = fields.apply("key");
+        ByteString prefix = fields.apply("prefix");
+        ByteString start = fields.apply("start");
+        ByteString end = fields.apply("end");
+        boolean interval = start != null || end != null;
+        if (Stream.of(key != null, prefix != null, interval).filter(given -> given).count() > 1) {
+            throw new InvalidInputException(
+                    "\"key\", \"prefix\" and \"start\" with \"end\" exclude each other");
+        }
+        if (key != null) {
+            if (key.isEmpty()) {
+                throw new InvalidInputException("\"key\" must not be empty");
+            }
+            return new Range(key, ByteString.EMPTY, null);
+        }
+        if (ZERO.equals(end)) {
+            // To etcd, this would mean all keys from the first one on.
+            throw new InvalidInputException(
+                    "no key is before \"end\"; leave it out for all keys from \"start\" on");
+        }
+        if (prefix != null) {
+            return ofPrefix(prefix);
+        }
+        return interval
+                ? new Range(
+                        start == null || start.isEmpty() ? ZERO : start,
+                        end == null || end.isEmpty() ? ZERO : end,
+                        null)
+                : null;
+    }
+
+    /** Like {@link #of}, for a request that must say which keys it is about. */
+    public static Range required(Function<String, @Nullable ByteString> fields) {
+        Range range = of(fields);
+        if (range == null) {
+            throw new InvalidInputException(
+                    "\"key\", \"prefix\", or \"start\" and \"end\" must say which keys");
+        }
+        return range;
+    }
+
+    /** Whether the range contains all keys from the first one on. */
+    public boolean isOpen() {
+        return end.equals(ZERO);
+    }
+
+    /** Whether a key lies behind the range. */
+    public boolean endsBefore(ByteString other) {
+        return !isOpen() && ByteString.unsignedLexicographicalComparator().compare(other, end) >= 0;
+    }
+}

@@ -1,0 +1,5 @@
+/** Durations and names as users write them, for settings and for flags. */
+@NullMarked
+package io.metastore.text;
+
+import org.jspecify.annotations.NullMarked;
