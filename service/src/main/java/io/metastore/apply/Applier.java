@@ -6,7 +6,9 @@ import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.command.Command;
 import io.metastore.command.LevelRaise;
 import io.metastore.engine.WriteBatch;
+import io.metastore.level.Level;
 import io.metastore.member.MemberStore;
+import io.metastore.mvcc.hash.RunningHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -53,11 +55,12 @@ public final class Applier {
         if (!ProposerTable.admit(batch, entry.proposerId(), entry.sequence(), index)) {
             return EntryResult.RETRY;
         }
+        var hashed = new RunningHash(batch);
         ApplyContext context =
                 new ApplyContext(
-                        batch,
+                        hashed,
                         stores.keys(),
-                        stores.leases().write(batch),
+                        stores.leases().write(hashed),
                         headers,
                         prevKvWatched.getAsBoolean());
         context.leases().moveClock(entry.leaseClockMillis());
@@ -68,6 +71,7 @@ public final class Applier {
             outcomes.add(outcome);
             applied.accept(command, outcome);
         }
+        hashed.end();
         return new EntryResult(
                 outcomes,
                 context.changes(),
@@ -160,6 +164,9 @@ public final class Applier {
         if (MemberStore.members(batch).stream()
                 .allMatch(member -> raise.getMemberIdsList().contains(member.getID()))) {
             stores.level().raise(batch, raise.getLevel());
+            if (stores.level().isAtLeast(Level.LARGE_STORES)) {
+                RunningHash.begin(batch);
+            }
         }
         return LevelRaise.newBuilder().setLevel(stores.level().current()).build();
     }

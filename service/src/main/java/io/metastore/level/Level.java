@@ -12,7 +12,10 @@ public enum Level {
     INITIAL(0),
 
     /** All members stop at fields of commands that they do not know, and tell their level. */
-    KNOWN_FIELDS(1);
+    KNOWN_FIELDS(1),
+
+    /** Members compare a hash that they keep up as they write, so no compaction reads all data. */
+    LARGE_STORES(2);
 
     /** The highest level that this program can run at. */
     public static final Level HIGHEST = values()[values().length - 1];

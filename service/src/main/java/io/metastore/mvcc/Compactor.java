@@ -52,7 +52,7 @@ public final class Compactor {
 
     /**
      * Runs one step and returns whether there is more to do. The first step of a compaction also
-     * computes its hash, which reads everything up to the compact revision.
+     * records its hash.
      */
     public boolean step() {
         CompactionStep step;

@@ -2,6 +2,7 @@ package io.metastore.mvcc;
 
 import io.metastore.api.EtcdException;
 import io.metastore.engine.Engine;
+import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.hash.StoreHasher;
@@ -60,6 +61,10 @@ public final class MvccStore {
         Revisions.of(batch).checkCompaction(revision);
         MetaRows.put(batch, MetaRows.COMPACT_BEFORE, MetaRows.compact(batch));
         MetaRows.put(batch, MetaRows.COMPACT, revision);
+        byte[] writes = batch.get(Keyspace.META, MetaRows.WRITES);
+        if (writes != null) {
+            batch.put(Keyspace.META, MetaRows.COMPACT_WRITES, writes);
+        }
     }
 
     /** Hashes of history, for comparison with other members. */

@@ -10,18 +10,18 @@ final class CompactionHashes {
     /** The same number as in etcd. */
     static final int HASHES_MAX = 10;
 
-    private List<StoreHash> newestFirst = List.of();
+    private List<CompactionHash> newestFirst = List.of();
 
-    synchronized void add(StoreHash hash) {
-        List<StoreHash> next = new ArrayList<>(newestFirst);
+    synchronized void add(CompactionHash hash) {
+        List<CompactionHash> next = new ArrayList<>(newestFirst);
         next.removeIf(other -> other.revision() == hash.revision());
         next.add(hash);
-        next.sort(Comparator.comparingLong(StoreHash::revision).reversed());
+        next.sort(Comparator.comparingLong(CompactionHash::revision).reversed());
         newestFirst = List.copyOf(next.subList(0, Math.min(HASHES_MAX, next.size())));
     }
 
-    synchronized @Nullable StoreHash at(long revision) {
-        for (StoreHash hash : newestFirst) {
+    synchronized @Nullable CompactionHash at(long revision) {
+        for (CompactionHash hash : newestFirst) {
             if (hash.revision() == revision) {
                 return hash;
             }
@@ -29,7 +29,7 @@ final class CompactionHashes {
         return null;
     }
 
-    synchronized List<StoreHash> newestFirst() {
-        return newestFirst;
+    synchronized List<StoreHash> comparedNewestFirst() {
+        return newestFirst.stream().map(CompactionHash::compared).toList();
     }
 }

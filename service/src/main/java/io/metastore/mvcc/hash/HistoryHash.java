@@ -3,14 +3,11 @@ package io.metastore.mvcc.hash;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.metastore.engine.Cursor;
-import io.metastore.engine.Direction;
-import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.IndexWalk;
 import io.metastore.mvcc.row.KeyRange;
-import io.metastore.mvcc.row.Revision;
 import java.util.zip.CRC32C;
 
 /**
@@ -22,7 +19,6 @@ import java.util.zip.CRC32C;
  */
 final class HistoryHash {
     private static final byte[] BUCKET = "key".getBytes(US_ASCII);
-    private static final byte[] FIRST = {};
 
     private final View view;
     private final HashScope scope;
@@ -43,15 +39,27 @@ final class HistoryHash {
         var hash = new CRC32C();
         hash.update(BUCKET);
         if (scope.revision() >= 0) {
-            new HistoryHash(view, scope, rememberedMax).addTo(hash);
+            new HistoryHash(view, scope, rememberedMax).addTo(hash, scope.revision());
         }
         return new StoreHash((int) hash.getValue(), scope.compact(), scope.revision());
     }
 
-    private void addTo(CRC32C hash) {
+    /**
+     * Returns the beginning of a hash at {@code revision}: that of the rows up to {@code compact}.
+     * A compaction to the revision must keep something, and may have run.
+     */
+    static int ofKept(View view, long finished, long compact, long revision) {
+        var hash = new CRC32C();
+        hash.update(BUCKET);
+        var scope =
+                new HashScope(finished, compact, revision, HashScope.Kept.LIVING_OR_JUST_DELETED);
+        new HistoryHash(view, scope, SupersededVersions.REMEMBERED_MAX).addTo(hash, compact);
+        return (int) hash.getValue();
+    }
+
+    private void addTo(CRC32C hash, long last) {
         SupersededVersions superseded = superseded();
-        byte[] end = HistoryKey.startOf(new Revision(scope.revision() + 1, 0));
-        try (Cursor rows = view.scan(Keyspace.HISTORY, FIRST, end, Direction.FORWARD)) {
+        try (Cursor rows = HistoryPart.rows(view, 0, last)) {
             while (rows.next()) {
                 byte[] key = rows.key();
                 if (HistoryKey.main(key) > scope.compact() || isKept(key, rows, superseded)) {
@@ -63,7 +71,7 @@ final class HistoryHash {
         }
     }
 
-    private static boolean isKept(byte[] key, Cursor row, SupersededVersions superseded) {
+    static boolean isKept(byte[] key, Cursor row, SupersededVersions superseded) {
         return HistoryKey.kind(key) == ChangeKind.PUT && !superseded.contains(key, row);
     }
 
@@ -72,24 +80,23 @@ final class HistoryHash {
             return SupersededVersions.none(view);
         }
         // A finished compaction leaves the versions that were live at its revision.
-        long neededAt = isAnythingKept() ? scope.revision() : scope.compact();
+        long neededAt = isAnythingKept(view, scope) ? scope.revision() : scope.compact();
         return SupersededVersions.find(
                 view, scope.finished(), scope.compact(), neededAt, rememberedMax);
     }
 
-    private boolean isAnythingKept() {
+    static boolean isAnythingKept(View view, HashScope scope) {
         try (IndexWalk living = new IndexWalk(view, KeyRange.everything(), scope.revision())) {
             if (living.next()) {
                 return true;
             }
         }
-        return scope.kept() == HashScope.Kept.LIVING_OR_JUST_DELETED && isTombstoneAtRevision();
+        return scope.kept() == HashScope.Kept.LIVING_OR_JUST_DELETED
+                && isTombstoneAt(view, scope.revision());
     }
 
-    private boolean isTombstoneAtRevision() {
-        byte[] start = HistoryKey.startOf(new Revision(scope.revision(), 0));
-        byte[] end = HistoryKey.startOf(new Revision(scope.revision() + 1, 0));
-        try (Cursor rows = view.scan(Keyspace.HISTORY, start, end, Direction.FORWARD)) {
+    private static boolean isTombstoneAt(View view, long revision) {
+        try (Cursor rows = HistoryPart.rows(view, revision, revision)) {
             while (rows.next()) {
                 if (HistoryKey.kind(rows.key()) == ChangeKind.TOMBSTONE) {
                     return true;

@@ -14,27 +14,34 @@ import org.jspecify.annotations.Nullable;
  * Computes the hashes by which members compare their history.
  *
  * <p>Each hash is computed from a snapshot in bounded memory, without blocking writes. The time it
- * takes grows with the store. Any thread. If the thread is interrupted, the methods throw a {@link
- * java.util.concurrent.CancellationException}.
+ * takes grows with the store, except for that of a compaction. Any thread. If the thread is
+ * interrupted, the methods throw a {@link java.util.concurrent.CancellationException}.
  */
 public final class StoreHasher {
     private final Engine engine;
+    private final long sampleBytesMax;
     private final CompactionHashes compactions = new CompactionHashes();
 
     public StoreHasher(Engine engine) {
+        this(engine, HistorySample.BYTES_MAX);
+    }
+
+    StoreHasher(Engine engine, long sampleBytesMax) {
+        this.sampleBytesMax = sampleBytesMax;
         this.engine = engine;
     }
 
     /**
      * Returns the hash at a revision, which is the same that etcd computes. For the revision of a
-     * recent compaction, this is the hash that the compaction computed.
+     * recent compaction, this is the hash of that compaction; see {@link CompactionHash#etcd}.
      *
      * @param revision 0 for the current one. For a negative one, the hash covers no rows
      * @throws EtcdException COMPACTED or FUTURE_REVISION if the revision cannot be read
      */
     public HashAnswer at(long revision) {
-        StoreHash known = compactions.at(revision);
+        CompactionHash recorded = compactions.at(revision);
         try (Snapshot snapshot = engine.snapshot()) {
+            StoreHash known = recorded == null ? null : recorded.etcd(snapshot);
             Revisions revisions = Revisions.of(snapshot);
             StoreHash hash = known != null ? known : compute(snapshot, revisions, revision);
             return new HashAnswer(hash, revisions.current());
@@ -57,17 +64,17 @@ public final class StoreHasher {
     }
 
     /**
-     * Returns the hash that the compaction to a revision computed, or null if this member does not
-     * have it.
+     * Returns the hash that members compare for the compaction to a revision, or null if this
+     * member does not have it.
      */
     public @Nullable HashAnswer ofCompaction(long revision) {
-        StoreHash hash = compactions.at(revision);
-        return hash == null ? null : new HashAnswer(hash, MetaRows.revision(engine));
+        CompactionHash hash = compactions.at(revision);
+        return hash == null ? null : new HashAnswer(hash.compared(), MetaRows.revision(engine));
     }
 
     /** The hashes of the most recent compactions since the start, newest first. */
     public List<StoreHash> compactionsNewestFirst() {
-        return compactions.newestFirst();
+        return compactions.comparedNewestFirst();
     }
 
     /**
@@ -83,7 +90,7 @@ public final class StoreHasher {
                             MetaRows.compactBefore(view),
                             target,
                             HashScope.Kept.LIVING_OR_JUST_DELETED);
-            compactions.add(HistoryHash.of(view, scope));
+            compactions.add(CompactionHash.of(view, scope, sampleBytesMax));
         }
     }
 

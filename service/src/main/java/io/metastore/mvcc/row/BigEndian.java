@@ -19,7 +19,7 @@ public final class BigEndian {
         return (long) LONGS.get(source, offset);
     }
 
-    static byte[] of(long number) {
+    public static byte[] of(long number) {
         byte[] bytes = new byte[Long.BYTES];
         put(bytes, 0, number);
         return bytes;

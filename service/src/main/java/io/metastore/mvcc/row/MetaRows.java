@@ -15,6 +15,8 @@ import java.util.Arrays;
  *   <li>{@code revision}: the current revision; 1 if absent.
  *   <li>{@code compact}: the compact revision as reads see it; -1 if absent.
  *   <li>{@code compact-before}: the previous compact revision; absent if unknown.
+ *   <li>{@code writes}: see {@link io.metastore.mvcc.hash.RunningHash}; absent below its level.
+ *   <li>{@code compact-writes}: what {@code writes} was when {@code compact} was set.
  *   <li>{@code compacted}: the compact revision whose superseded versions have all been removed; -1
  *       if absent.
  *   <li>{@code compacting}: the progress of the current compaction: its target, and main and sub
@@ -28,6 +30,8 @@ public final class MetaRows {
     public static final byte[] REVISION = "revision".getBytes(US_ASCII);
     public static final byte[] COMPACT = "compact".getBytes(US_ASCII);
     public static final byte[] COMPACT_BEFORE = "compact-before".getBytes(US_ASCII);
+    public static final byte[] WRITES = "writes".getBytes(US_ASCII);
+    public static final byte[] COMPACT_WRITES = "compact-writes".getBytes(US_ASCII);
     public static final byte[] COMPACTED = "compacted".getBytes(US_ASCII);
     public static final byte[] COMPACTING = "compacting".getBytes(US_ASCII);
 

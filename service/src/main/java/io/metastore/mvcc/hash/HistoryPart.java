@@ -1,0 +1,77 @@
+package io.metastore.mvcc.hash;
+
+import io.metastore.engine.Cursor;
+import io.metastore.engine.Direction;
+import io.metastore.engine.Keyspace;
+import io.metastore.engine.View;
+import io.metastore.mvcc.row.HistoryKey;
+import io.metastore.mvcc.row.Revision;
+import java.util.zip.CRC32C;
+
+/**
+ * The checksum of adjacent rows of HISTORY. It can take the place of these rows at the end of a
+ * {@link HistoryHash} after a compaction has removed them.
+ *
+ * @param checksum CRC32C over key and value of each row
+ * @param bytes the size of all keys and values
+ */
+record HistoryPart(int checksum, long bytes) {
+    /** The polynomial of CRC32C. As in all polynomials here, the highest bit stands for x^0. */
+    private static final int POLYNOMIAL = 0x82F63B78;
+
+    private static final int X_TO_THE_8 = 1 << 23;
+
+    /** Reads the rows with {@code after < revision <= last}. */
+    static HistoryPart of(View view, long after, long last) {
+        var checksum = new CRC32C();
+        long bytes = 0;
+        try (Cursor rows = rows(view, after + 1, last)) {
+            while (rows.next()) {
+                checksum.update(rows.key());
+                checksum.update(rows.value());
+                bytes += rows.key().length + rows.value().length;
+                Interruption.check();
+            }
+        }
+        return new HistoryPart((int) checksum.getValue(), bytes);
+    }
+
+    /** Scans the rows with {@code first <= revision <= last}. */
+    static Cursor rows(View view, long first, long last) {
+        return view.scan(
+                Keyspace.HISTORY,
+                HistoryKey.startOf(new Revision(first, 0)),
+                HistoryKey.startOf(new Revision(last + 1, 0)),
+                Direction.FORWARD);
+    }
+
+    /**
+     * The CRC32C of some bytes that these rows follow. A CRC is linear: each byte that follows
+     * multiplies the share of the earlier ones by x^8.
+     *
+     * @param earlier the CRC32C of those bytes
+     */
+    int after(int earlier) {
+        int shifted = earlier;
+        int factor = X_TO_THE_8;
+        for (long left = bytes; left != 0; left >>>= 1) {
+            if ((left & 1) != 0) {
+                shifted = product(shifted, factor);
+            }
+            factor = product(factor, factor);
+        }
+        return shifted ^ checksum;
+    }
+
+    private static int product(int one, int other) {
+        int product = 0;
+        int term = other;
+        for (int left = one; left != 0; left <<= 1) {
+            if (left < 0) {
+                product ^= term;
+            }
+            term = (term >>> 1) ^ ((term & 1) == 0 ? 0 : POLYNOMIAL);
+        }
+        return product;
+    }
+}
