@@ -1,13 +1,11 @@
 #!/usr/bin/env bash
 # Abuses a member in every way that a hostile client has, while another client measures how long its own calls take.
 #
-#   abuse.sh [--etcd] [--neighbour] [--seconds S] [--heap MB] [--only KIND]...
+#   abuse.sh [--etcd] [--seconds S] [--heap MB] [--only KIND]...
 #   abuse.sh --handshakes [--seconds S]    floods a member with handshakes of TLS while another client connects
 #   abuse.sh --check      measures nothing: each kind only until others were served and the abuser was disconnected
 #
 #   --etcd        abuses a real etcd instead, for comparison
-#   --neighbour   also measures the clients of a second member, which is not abused. So it shows how much of the harm
-#                 comes from processors and a disk that all of them share
 #   --seconds S   time for each kind, 10 by default
 #   --rounds N    all kinds N times, and then the medians without the first time, when the JVM is still compiling
 #   --heap MB     the JVM's heap, 1500 by default; the largest puts fill the quota of a small one
@@ -44,13 +42,8 @@ if [[ ${1:-} == --etcd ]]; then
     shift
     product=$("$here/etcd.sh" | tail -n 1)/etcd
 fi
-neighbour=false
-if [[ ${1:-} == --neighbour ]]; then
-    shift
-    neighbour=true
-fi
 while (($#)); do
-    (($# > 1)) || { sed -n '2,18s/^# \{0,1\}//p' "${BASH_SOURCE[0]}" >&2; exit 2; }
+    (($# > 1)) || { sed -n '2,15s/^# \{0,1\}//p' "${BASH_SOURCE[0]}" >&2; exit 2; }
     case $1 in
     --heap) heap=$2 ;;
     *) options+=("$1" "$2") ;;
@@ -61,17 +54,6 @@ done
 export METASTORE_JAVA_OPTS="-Xmx${heap}m ${METASTORE_JAVA_OPTS:-}"
 flags=()
 [[ $product != metastore ]] || flags=(--storage memory)
-if $neighbour; then
-    # Runs until its input ends.
-    coproc other {
-        store_open
-        store_start "$product" 1 "${flags[@]}"
-        echo "${store_endpoints##*:}"
-        cat >/dev/null
-    }
-    read -r neighbour_port <&"${other[0]}"
-    options+=(--neighbour "$neighbour_port")
-fi
 store_open
 store_start "$product" 1 "${flags[@]}"
 PYTHONDONTWRITEBYTECODE=1 python3 "$here/abuse/abuse.py" --port "${store_endpoints##*:}" "${options[@]}"

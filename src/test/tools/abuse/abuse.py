@@ -59,21 +59,14 @@ def refusals(port):
             if not line.startswith("#")}
 
 
-def clients(options, seconds, token):
-    """Starts a client of the member and, if there is a neighbour, one of its own. So the load is the same at any time."""
-    neighbours = [Others(options.neighbour, seconds)] if options.neighbour else []
-    return [Others(options.port, seconds, token), *neighbours]
-
-
 def measure(kind, options, token):
-    """Prints one row. Returns the 99th percentiles: just before, during, and that of a neighbour's clients."""
-    usual = [client.wait() for client in clients(options, options.seconds, token)][0].percentile(99)
+    """Prints one row. Returns the 99th percentiles: just before and during."""
+    usual = Others(options.port, options.seconds, token).wait().percentile(99)
     before = refusals(options.port)
-    measured = clients(options, options.seconds, token)
+    others = Others(options.port, options.seconds, token)
     abuser = multiprocessing.Process(target=abuse, args=(kind, options.port, options.seconds))
     abuser.start()
-    others, *neighbours = [client.wait() for client in measured]
-    beside = neighbours[0].percentile(99) if neighbours else 0
+    others.wait()
     abuser.terminate()
     abuser.join()
     settle(options.port)
@@ -81,8 +74,8 @@ def measure(kind, options, token):
            for name, count in refusals(options.port).items() if count > before.get(name, 0)]
     during = others.percentile(99)
     print(f"| {kind} | {len(others.millis)} | {others.percentile(50):.1f} | {usual:.1f} | {during:.1f} "
-          f"| {max(others.millis, default=0):.0f} | {others.failures} | {beside:.1f} | {', '.join(met)} |", flush=True)
-    return usual, during, beside
+          f"| {max(others.millis, default=0):.0f} | {others.failures} | {', '.join(met)} |", flush=True)
+    return usual, during
 
 
 def measure_signed_in(kind, options):
@@ -99,7 +92,6 @@ def measure_signed_in(kind, options):
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--port", type=int, required=True)
-    parser.add_argument("--neighbour", type=int, help="port of another member on this machine")
     parser.add_argument("--seconds", type=float, default=10)
     parser.add_argument("--rounds", type=int, default=1)
     parser.add_argument("--only", action="append", choices=list(kinds.KINDS))
@@ -109,17 +101,17 @@ def main():
     # The first calls of a member are slow.
     Others(options.port, options.seconds).wait()
     print("| abuse | others' calls | median ms | p99 before | p99 during | longest ms | failed "
-          "| neighbour's p99 | limits met |\n|---|---|---|---|---|---|---|---|---|")
+          "| limits met |\n|---|---|---|---|---|---|---|---|")
     rows = collections.defaultdict(list)
     for _ in range(options.rounds):
         for kind in options.only or kinds.KINDS:
             rows[kind].append(measure_signed_in(kind, options))
         gateway.compact(options.port)
     if options.rounds > 1:
-        print("\n| median of the rounds after the first | p99 before | p99 during | neighbour's p99 |\n|---|---|---|---|")
+        print("\n| median of the rounds after the first | p99 before | p99 during |\n|---|---|---|")
         for kind, measured in rows.items():
             print(f"| {kind} |", " | ".join(f"{statistics.median(row):.1f}" for row in zip(*measured[1:])), "|")
-    slowest = max(during for measured in rows.values() for _, during, _ in measured)
+    slowest = max(during for measured in rows.values() for _, during in measured)
     sys.exit(0 if slowest <= P99_MILLIS_MAX else "others were not always served within a second")
 
 

@@ -1,10 +1,13 @@
 package io.metastore;
 
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -13,7 +16,12 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.metastore.connection.Drain;
+import io.metastore.connection.ClientPipeline;
+import io.metastore.connection.ConnectionExtension;
+import io.metastore.message.Drain;
+import io.metastore.message.VertxInternals;
+import io.netty.channel.ChannelPipeline;
+import io.vertx.ext.web.Route;
 
 /** The structure of the service, as docs/ARCHITECTURE.md draws it. */
 @AnalyzeClasses(packages = "io.metastore", importOptions = DoNotIncludeTests.class)
@@ -32,6 +40,8 @@ final class ArchitectureTest {
                     .definedBy("io.metastore.http..")
                     .layer("connection")
                     .definedBy("io.metastore.connection..")
+                    .layer("message")
+                    .definedBy("io.metastore.message..")
                     .layer("rest")
                     .definedBy("io.metastore.rest..")
                     .layer("console")
@@ -88,12 +98,15 @@ final class ArchitectureTest {
                     .mayOnlyBeAccessedByLayers("app")
                     .whereLayer("connection")
                     .mayOnlyBeAccessedByLayers("app", "grpc", "http", "rest")
+                    .whereLayer("message")
+                    .mayOnlyBeAccessedByLayers("app", "connection", "grpc", "http", "rest")
                     .whereLayer("rest")
                     .mayOnlyBeAccessedByLayers("app", "console")
                     .whereLayer("console")
                     .mayOnlyBeAccessedByLayers("app")
                     .whereLayer("node")
-                    .mayOnlyBeAccessedByLayers("app", "connection", "grpc", "http", "rest")
+                    .mayOnlyBeAccessedByLayers(
+                            "app", "connection", "message", "grpc", "http", "rest")
                     .whereLayer("raft")
                     .mayOnlyBeAccessedByLayers("raft.jraft", "node", "app", "datadir")
                     .whereLayer("raft.jraft")
@@ -195,6 +208,48 @@ final class ArchitectureTest {
                     .doNotBelongToAnyOf(Drain.class)
                     .should()
                     .callMethodWhere(target(name("drainHandler")));
+
+    @ArchTest
+    static final ArchRule one_adapter_knows_the_internal_types_of_vertx =
+            noClasses()
+                    .that()
+                    .doNotBelongToAnyOf(VertxInternals.class)
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage("io.vertx..impl..");
+
+    /** The connections between members have a pipeline of their own. */
+    @ArchTest
+    static final ArchRule one_class_installs_the_handlers_of_a_connection =
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackage("io.metastore.peer..")
+                    .and()
+                    .doNotBelongToAnyOf(ClientPipeline.class, ConnectionExtension.class)
+                    .should()
+                    .callMethodWhere(
+                            target(owner(assignableTo(ChannelPipeline.class)))
+                                    .and(target(nameMatching("add.*|replace"))));
+
+    @ArchTest
+    static final ArchRule one_class_decides_whether_a_connection_reads =
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackage("io.metastore.peer..")
+                    .and()
+                    .doNotHaveSimpleName("ReadGate")
+                    .should()
+                    .callMethodWhere(target(name("setAutoRead")));
+
+    @ArchTest
+    static final ArchRule one_class_orders_the_routes =
+            noClasses()
+                    .that()
+                    .doNotHaveSimpleName("ClientRoutes")
+                    .should()
+                    .callMethodWhere(
+                            target(owner(assignableTo(Route.class)))
+                                    .and(target(nameMatching("order|last"))));
 
     @ArchTest
     static final ArchRule bbolt_knows_rows_and_pages_only =

@@ -1,8 +1,8 @@
 package io.metastore.app;
 
 import io.metastore.app.config.NodeConfig;
-import io.metastore.connection.ConnectionHandlers;
-import io.metastore.connection.memory.ConnectionAccounts;
+import io.metastore.connection.ClientConnections;
+import io.metastore.connection.ClientPipeline;
 import io.metastore.console.ConsoleRoutes;
 import io.metastore.console.ConsoleSettings.Mode;
 import io.metastore.console.ReadOnlyPages;
@@ -23,16 +23,14 @@ final class ClientRoutes {
     void mount(
             @Observes Router router,
             NodeConfig config,
-            ConnectionAccounts accounts,
-            ConnectionHandlers connections,
+            ClientConnections clients,
             GrpcRoute grpc,
             RestRoutes rest,
             HttpRoutes http,
             PrometheusMeterRegistry registry) {
         // Before Quarkus' own routes. Those without a path see the request as it was sent.
         int order = Integer.MIN_VALUE;
-        router.route().order(order++).handler(accounts);
-        router.route().order(order++).handler(connections);
+        router.route().order(order++).handler(ClientPipeline.route(clients));
         router.route().order(order++).handler(grpc);
         router.route().order(order++).handler(new TransferEncodingHandler());
         if (!config.urls().listenHttp().isEmpty()) {

@@ -5,22 +5,21 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.metastore.api.EtcdVersion;
-import io.metastore.api.etcdserverpb.KVGrpc;
-import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.health.KvProbe;
 import io.metastore.app.metrics.HealthMetrics;
 import io.metastore.app.metrics.NodeHistograms;
 import io.metastore.app.metrics.ProcessMetrics;
-import io.metastore.app.metrics.RequestDurations;
 import io.metastore.app.metrics.RpcMetrics;
+import io.metastore.connection.ClientConnections;
+import io.metastore.connection.ClientPipeline;
+import io.metastore.connection.ConnectionExtension;
 import io.metastore.connection.SilenceLimits;
-import io.metastore.connection.client.ClientConnections;
-import io.metastore.connection.memory.ConnectionAccounts;
-import io.metastore.connection.turn.MessageWork;
 import io.metastore.console.ConsoleSettings;
 import io.metastore.events.SlowWork;
 import io.metastore.grpc.interceptor.CallInterceptors;
+import io.metastore.grpc.interceptor.CallRules;
+import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.http.HttpAccess;
 import io.metastore.http.HttpRoutes;
 import io.metastore.http.ReportedVersions;
@@ -31,6 +30,7 @@ import io.metastore.http.gateway.GatewayMethods;
 import io.metastore.http.health.HealthRoutes;
 import io.metastore.http.health.NodeChecks;
 import io.metastore.http.health.NodeProbe;
+import io.metastore.message.MessageWork;
 import io.metastore.node.access.Callers;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.MessageMemory;
@@ -59,8 +59,16 @@ final class HttpProducer {
 
     @Produces
     @Singleton
-    ClientConnections connections() {
-        return ClientConnections.ofThisProcess();
+    ClientConnections connections(NodeConfig config, Provider<MessageMemory> messages) {
+        var silence =
+                new SilenceLimits(
+                        config.values().millis("grpc-keepalive-interval"),
+                        config.values().millis("grpc-keepalive-timeout"));
+        var clients =
+                new ClientConnections(
+                        config.connections(), silence, messages::get, System::nanoTime);
+        ConnectionExtension.serve(clients, address -> !config.urls().isForPeers(address));
+        return clients;
     }
 
     @Produces
@@ -99,19 +107,8 @@ final class HttpProducer {
     RpcMetrics rpcMetrics(
             PrometheusMeterRegistry registry,
             NodeConfig config,
+            NodeHistograms histograms,
             @Any Instance<BindableService> services) {
-        return new RpcMetrics(
-                registry,
-                services.stream()
-                        .map(service -> service.bindService().getServiceDescriptor())
-                        .toList(),
-                config.values().text("metrics").equals("extensive"));
-    }
-
-    @Produces
-    @Singleton
-    @GlobalInterceptor
-    RequestDurations requestDurations(NodeHistograms histograms, NodeConfig config) {
         SlowWork slow =
                 new SlowWork(
                         "answering a request",
@@ -119,18 +116,23 @@ final class HttpProducer {
                         TimeUnit.MILLISECONDS.toNanos(
                                 config.values().millis("warning-unary-request-duration")),
                         System::nanoTime);
-        return new RequestDurations(
-                histograms,
-                List.of(KVGrpc.getServiceDescriptor(), LeaseGrpc.getServiceDescriptor()),
-                System::nanoTime,
-                nanos -> slow.took(nanos).ifPresent(line -> line.to(LOG)));
+        return new RpcMetrics(
+                registry,
+                services.stream()
+                        .map(service -> service.bindService().getServiceDescriptor())
+                        .toList(),
+                config.values().text("metrics").equals("extensive"),
+                new RpcMetrics.Timing(
+                        histograms,
+                        System::nanoTime,
+                        nanos -> slow.took(nanos).ifPresent(line -> line.to(LOG))));
     }
 
     @Produces
     @Singleton
     @GlobalInterceptor
-    RequestLog requestLog() {
-        return new RequestLog();
+    CallRules callRules(Leadership leadership, Callers callers, CertificateUsers users) {
+        return new CallRules(leadership::isKnown, callers::wantOrigins, users);
     }
 
     @Produces
@@ -150,14 +152,6 @@ final class HttpProducer {
     @Singleton
     ConsoleSettings console(NodeConfig config) {
         return config.console();
-    }
-
-    @Produces
-    @Singleton
-    SilenceLimits silenceLimits(NodeConfig config) {
-        return new SilenceLimits(
-                config.values().millis("grpc-keepalive-interval"),
-                config.values().millis("grpc-keepalive-timeout"));
     }
 
     @Produces
@@ -204,14 +198,14 @@ final class HttpProducer {
             NodeConfig config,
             ClientPortOptions options,
             HealthRoutes health,
-            ConnectionAccounts accounts) {
+            ClientConnections clients) {
         return new ExtraListeners(
                 vertx,
                 config.urls(),
                 options::at,
                 VertxHttpRecorder.getRootHandler(),
                 router -> {
-                    router.route().handler(accounts);
+                    router.route().handler(ClientPipeline.route(clients));
                     health.mount(router);
                 });
     }

@@ -9,7 +9,7 @@ import io.metastore.app.metrics.NodeCollector;
 import io.metastore.app.metrics.NodeHistograms;
 import io.metastore.app.metrics.NodeMetrics;
 import io.metastore.app.metrics.SpaceMetrics;
-import io.metastore.connection.client.ClientConnections;
+import io.metastore.connection.ClientConnections;
 import io.metastore.log.AuditLog;
 import io.metastore.node.Node;
 import io.metastore.node.browse.BrowseService;

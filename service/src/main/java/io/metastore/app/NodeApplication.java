@@ -6,8 +6,7 @@ import io.metastore.app.start.ServiceManager;
 import io.metastore.app.stop.OrderlyStop;
 import io.metastore.app.stop.StopSignals;
 import io.metastore.connection.ConnectionExtension;
-import io.metastore.connection.client.ClientConnections;
-import io.metastore.grpc.interceptor.RequireLeaderInterceptor;
+import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.log.LogLine;
 import io.metastore.log.LogOutputs;
 import io.metastore.node.Node;
@@ -32,7 +31,7 @@ public final class NodeApplication implements QuarkusApplication {
 
     private final Node node;
     private final NodeConfig config;
-    private final RequireLeaderInterceptor requireLeader;
+    private final CallRules calls;
     private final ExtraListeners listeners;
     private final OrderlyStop stop;
     private final Vertx vertx;
@@ -40,13 +39,13 @@ public final class NodeApplication implements QuarkusApplication {
     NodeApplication(
             Node node,
             NodeConfig config,
-            RequireLeaderInterceptor requireLeader,
+            CallRules calls,
             ExtraListeners listeners,
             OrderlyStop stop,
             Vertx vertx) {
         this.node = node;
         this.config = config;
-        this.requireLeader = requireLeader;
+        this.calls = calls;
         this.listeners = listeners;
         this.stop = stop;
         this.vertx = vertx;
@@ -60,8 +59,6 @@ public final class NodeApplication implements QuarkusApplication {
     public static void run(NodeConfig config, BiConsumer<Integer, Throwable> onExit) {
         GIVEN.set(config);
         ConnectionExtension.enable();
-        ClientConnections.ofThisProcess()
-                .serve(config.connections(), address -> !config.urls().isForPeers(address));
         Quarkus.run(NodeApplication.class, onExit);
     }
 
@@ -80,7 +77,7 @@ public final class NodeApplication implements QuarkusApplication {
             }
             warnOfQuota(config.values().whole("quota-backend-bytes"));
             vertx.setPeriodic(
-                    config.values().count("election-timeout"), tick -> requireLeader.check());
+                    config.values().count("election-timeout"), tick -> calls.checkLeader());
             node.ready().thenRun(this::announce);
             UnixSocket.ofServiceManager().map(ServiceManager::new).ifPresent(this::report);
             vertx.setTimer(StartMemory.DELAY_MILLIS, done -> releaseMemory());

@@ -7,7 +7,7 @@ import io.metastore.app.config.UrlList;
 import io.metastore.app.metrics.ConsensusMetrics;
 import io.metastore.app.metrics.NodeHistograms;
 import io.metastore.app.stop.OrderlyStop;
-import io.metastore.connection.client.ClientConnections;
+import io.metastore.connection.ClientConnections;
 import io.metastore.datadir.ClusterFile;
 import io.metastore.datadir.DirectoryLevel;
 import io.metastore.datadir.MemberFiles;
@@ -16,7 +16,7 @@ import io.metastore.engine.SnapshotFileFormat;
 import io.metastore.engine.StateStorage;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.engine.rocksdb.RocksDbEngine;
-import io.metastore.grpc.interceptor.EndlessCalls;
+import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.level.Level;
 import io.metastore.log.AuditLog;
 import io.metastore.node.Node;
@@ -154,9 +154,8 @@ final class NodeProducer {
     @Produces
     @Singleton
     OrderlyStop orderlyStop(
-            Node node, NodeConfig config, ClientConnections clients, EndlessCalls endlessCalls) {
-        return new OrderlyStop(
-                node, clients, endlessCalls, config.values().millis("shutdown-timeout"));
+            Node node, NodeConfig config, ClientConnections clients, CallRules calls) {
+        return new OrderlyStop(node, clients, calls, config.values().millis("shutdown-timeout"));
     }
 
     void close(@Disposes Node node) {

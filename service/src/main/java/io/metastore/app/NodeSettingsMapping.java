@@ -48,8 +48,7 @@ final class NodeSettingsMapping {
                         requestBytesMax,
                         timeoutMillis,
                         messageBytes(config),
-                        values.count("max-waiting-writes"),
-                        values.count("large-write-bytes")),
+                        values.count("max-waiting-writes")),
                 WatchLimits.defaults()
                         .with(
                                 values.whole("max-watchers"),

@@ -1,13 +1,13 @@
 package io.metastore.app;
 
 import io.metastore.app.config.NodeConfig;
-import io.metastore.grpc.transport.GrpcRoute;
+import io.metastore.connection.ClientPipeline;
 import io.metastore.http.response.PlainText;
+import io.metastore.message.VertxInternals;
 import io.netty.util.AttributeKey;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
@@ -34,21 +34,18 @@ final class SeparateHttp {
     /** Serves all requests but those of gRPC. */
     static Handler<HttpServerRequest> only(Handler<HttpServerRequest> clients) {
         return request -> {
-            if (GrpcRoute.isGrpc(request)) {
+            if (ClientPipeline.isGrpc(request)) {
                 PlainText.notFound(request);
                 return;
             }
-            if (request.connection() instanceof ConnectionBase connection) {
-                connection.channelHandlerContext().channel().attr(FOR_HTTP).set(true);
-            }
+            VertxInternals.channel(request).attr(FOR_HTTP).set(true);
             clients.handle(request);
         };
     }
 
     void refuseOnClientUrls(RoutingContext routing) {
         HttpServerRequest request = routing.request();
-        if (request.connection() instanceof ConnectionBase connection
-                && connection.channelHandlerContext().channel().hasAttr(FOR_HTTP)) {
+        if (VertxInternals.channel(request).hasAttr(FOR_HTTP)) {
             routing.next();
             return;
         }

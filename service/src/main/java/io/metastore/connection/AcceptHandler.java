@@ -1,91 +1,122 @@
 package io.metastore.connection;
 
-import io.metastore.connection.client.ClientConnections;
-import io.metastore.connection.client.ClientLimit;
-import io.metastore.connection.client.ClientShare;
-import io.metastore.connection.client.ClientShares;
-import io.metastore.connection.turn.FairReads;
-import io.metastore.connection.turn.FairWrites;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.metastore.tls.ClientTurns;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.RecvByteBufAllocator;
-import java.util.Optional;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * Accepts or refuses each connection to one address of this member. A full address does not close
- * the others, so that health checks on a separate address still pass. Event loop of the listener;
- * connections end on theirs.
+ * the others, so that health checks on a separate address still pass. Passes connections on to
+ * their event loops a few at a time, so that a client that opens many only delays itself. Event
+ * loop of the listener; connections end on theirs.
  */
 final class AcceptHandler extends ChannelInboundHandlerAdapter {
-    private static final int READ_BYTES_MIN = 2 << 10;
-    private static final int READ_BYTES_MAX = 16 << 10;
+    /** Two for each event loop, so that none of them has to wait for the next one. */
+    static final int STARTING_MAX = 4 * Runtime.getRuntime().availableProcessors();
 
-    /**
-     * How much one connection may deliver before the event loop continues with the next one.
-     * Otherwise a single client with many small requests in a row would delay all others on its
-     * event loop.
-     */
-    private static final RecvByteBufAllocator ONE_READ_PER_TURN =
-            new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_MIN, READ_BYTES_MAX)
-                    .maxMessagesPerRead(1);
-
-    /**
-     * How often a connection may fill its socket before other work of the event loop continues. The
-     * second attempt finds out that nothing is left.
-     */
-    private static final int WRITES_PER_TASK = 2;
+    /** What the connections of one IP address have in common. */
+    private record Client(String address, AtomicInteger connections, AtomicLong requestBytes) {}
 
     private final ClientConnections clients;
-    private final ClientShares shares;
-    private final NewConnections starting;
+    private final Predicate<SocketAddress> forClients;
+    private final Map<String, Client> known = new HashMap<>();
+    private final AtomicInteger open = new AtomicInteger();
+    private final ClientTurns waiting;
+    private int starting;
 
-    AcceptHandler(ClientConnections clients) {
+    AcceptHandler(ClientConnections clients, Predicate<SocketAddress> forClients) {
         this.clients = clients;
-        this.shares = new ClientShares(clients);
-        this.starting = new NewConnections(clients);
+        this.forClients = forClients;
+        this.waiting = new ClientTurns(clients.limits().waitingPerAddressMax());
     }
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
-        if (clients.isServing(context.channel().localAddress())) {
-            clients.listening(context.channel());
-            context.fireChannelActive();
+        context.fireChannelActive();
+        if (forClients.test(context.channel().localAddress())) {
+            clients.listeners.add(context.channel());
         } else {
-            context.fireChannelActive();
             context.pipeline().remove(this);
         }
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext context, Object accepted) {
-        var connection = new AcceptedConnection((Channel) accepted, shares);
-        Optional<ClientLimit> limit = shares.exceeded(connection.client());
-        if (limit.isPresent()) {
-            refuse(connection, limit.get());
+    public void channelRead(ChannelHandlerContext listener, Object accepted) {
+        Channel channel = (Channel) accepted;
+        String address =
+                channel.remoteAddress() instanceof InetSocketAddress remote
+                        ? remote.getAddress().getHostAddress()
+                        : "";
+        Client client = join(address);
+        if (open.get() > clients.limits().connectionsMax()) {
+            refuse(channel, client, ClientLimit.CONNECTIONS);
+        } else if (client.connections().get() > clients.limits().connectionsPerAddressMax()
+                && !address.isEmpty()) {
+            refuse(channel, client, ClientLimit.CONNECTIONS_PER_ADDRESS);
+        } else if (!waiting.offer(address, () -> start(listener, channel, client))) {
+            refuse(channel, client, ClientLimit.WAITING_CONNECTIONS);
+        }
+        startNext();
+    }
+
+    private synchronized Client join(String address) {
+        Client client =
+                known.computeIfAbsent(
+                        address, same -> new Client(same, new AtomicInteger(), new AtomicLong()));
+        count(client, 1);
+        return client;
+    }
+
+    private synchronized void count(Client client, int more) {
+        open.addAndGet(more);
+        if (client.connections().addAndGet(more) == 0) {
+            known.remove(client.address());
+        }
+        clients.connections.addAndGet(more);
+    }
+
+    private void refuse(Channel channel, Client client, ClientLimit limit) {
+        clients.refused(limit, channel);
+        close(channel, client);
+    }
+
+    /** Netty tells nobody when a connection without an event loop closes. */
+    private void close(Channel channel, Client client) {
+        count(client, -1);
+        channel.unsafe().closeForcibly();
+    }
+
+    private void startNext() {
+        Runnable next;
+        while (starting < STARTING_MAX && (next = waiting.poll()) != null) {
+            next.run();
+        }
+    }
+
+    private void start(ChannelHandlerContext listener, Channel channel, Client client) {
+        if (!listener.channel().isOpen()) {
+            close(channel, client);
             return;
         }
-        prepare(connection.channel(), connection.client());
-        if (!starting.add(context, connection)) {
-            refuse(connection, ClientLimit.WAITING_CONNECTIONS);
-        }
+        starting++;
+        channel.closeFuture().addListener(closed -> count(client, -1));
+        new ClientPipeline(clients, channel, client.requestBytes()).open();
+        listener.fireChannelRead(channel);
+        clients.begun.add(channel);
+        // Runs after everything that the event loop already has to do.
+        channel.eventLoop().execute(() -> listener.executor().execute(this::started));
     }
 
-    private void prepare(Channel channel, ClientShare client) {
-        client.own(channel);
-        channel.config().setRecvByteBufAllocator(ONE_READ_PER_TURN);
-        channel.config().setOption(ChannelOption.WRITE_SPIN_COUNT, WRITES_PER_TASK);
-        channel.pipeline()
-                .addFirst(
-                        new FairWrites(clients, client.address()),
-                        new FairReads(clients, client.address()),
-                        new ConnectionStart(clients, client));
-    }
-
-    private void refuse(AcceptedConnection connection, ClientLimit limit) {
-        clients.refused(limit, connection.channel());
-        connection.close();
+    private void started() {
+        starting--;
+        startNext();
     }
 }

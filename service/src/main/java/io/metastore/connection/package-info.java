@@ -1,6 +1,6 @@
 /**
  * The connections of clients: how many there may be, what they may take of the member, and how they
- * end. Knows nothing of the requests that they carry.
+ * end. {@link io.metastore.connection.ClientPipeline} shows the whole.
  */
 @NullMarked
 package io.metastore.connection;

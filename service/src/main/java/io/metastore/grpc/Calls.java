@@ -6,8 +6,8 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.metastore.api.EtcdException;
 import io.metastore.api.GrpcErrors;
-import io.metastore.grpc.interceptor.EventLoops;
 import io.metastore.grpc.interceptor.Presented;
+import io.metastore.message.VertxInternals;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.UnavailableException;
@@ -36,7 +36,7 @@ final class Calls {
 
     /** The client of the current call. */
     CallClient client() {
-        return new CallClient(callers, Presented.current(), EventLoops.current());
+        return new CallClient(callers, Presented.current(), VertxInternals.eventLoop());
     }
 
     /**

@@ -2,10 +2,9 @@ package io.metastore.grpc;
 
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
-import io.metastore.connection.turn.MessageWork;
 import io.metastore.grpc.interceptor.CallInterceptors;
 import io.metastore.grpc.transport.GrpcRoute;
-import io.metastore.grpc.transport.GrpcServices;
+import io.metastore.message.MessageWork;
 import io.metastore.node.NodeSettings;
 import io.quarkus.grpc.GlobalInterceptor;
 import io.quarkus.grpc.reflection.service.ReflectionServiceV1;
@@ -35,7 +34,8 @@ final class GrpcEdge {
         served.add(new ReflectionServiceV1(definitions));
         served.add(new ReflectionServiceV1alpha(definitions));
         return new GrpcRoute(
-                new GrpcServices(served, CallInterceptors.inOrder(interceptors.stream())),
+                served,
+                CallInterceptors.inOrder(interceptors.stream()),
                 settings.proposals().requestBytesMax() + MESSAGE_OVERHEAD_BYTES,
                 work);
     }

@@ -6,7 +6,7 @@ import io.metastore.api.healthpb.HealthCheckRequest;
 import io.metastore.api.healthpb.HealthCheckResponse;
 import io.metastore.api.healthpb.HealthCheckResponse.ServingStatus;
 import io.metastore.api.healthpb.HealthGrpc;
-import io.metastore.connection.client.ClientConnections;
+import io.metastore.connection.ClientConnections;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.MemberGate;
 import io.quarkus.grpc.GrpcService;

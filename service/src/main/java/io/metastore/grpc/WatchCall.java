@@ -5,7 +5,7 @@ import io.grpc.stub.StreamObserver;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
-import io.metastore.grpc.interceptor.EventLoops;
+import io.metastore.message.VertxInternals;
 import io.metastore.node.access.WatchAccess;
 import io.metastore.watch.WatchHub;
 import io.metastore.watch.WatchSink;
@@ -22,7 +22,7 @@ final class WatchCall implements StreamObserver<WatchRequest>, WatchSink {
     WatchCall(CallClient client, WatchHub hub, ServerCallStreamObserver<WatchResponse> observer) {
         this.client = client;
         this.observer = observer;
-        this.stream = hub.open(this, EventLoops.current());
+        this.stream = hub.open(this, VertxInternals.eventLoop());
         observer.disableAutoRequest();
         observer.setOnReadyHandler(this::onReady);
         observer.setOnCancelHandler(this::end);

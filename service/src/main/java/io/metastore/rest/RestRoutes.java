@@ -1,6 +1,6 @@
 package io.metastore.rest;
 
-import io.metastore.connection.turn.MessageWork;
+import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
 import io.metastore.node.kv.KvService;

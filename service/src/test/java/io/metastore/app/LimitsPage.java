@@ -2,7 +2,7 @@ package io.metastore.app;
 
 import io.metastore.app.config.Setting;
 import io.metastore.app.config.SettingsTable;
-import io.metastore.connection.client.ConnectionLimits;
+import io.metastore.connection.ConnectionLimits;
 import io.metastore.peer.PeerListener;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -14,8 +14,12 @@ final class LimitsPage {
             """
             # Limits
 
-            No client can use so many resources of a member that it harms the others. This page lists every limit, its setting, the
-            metric that shows it, and what happens to a client that reaches it. `LimitsPageTest` compares it with the code.
+            The limits are set so that no client can end a member or make the calls of others fail, and others wait no longer than
+            they would on etcd, or 100 ms if that is more. [`abuse.sh`](adr/0032-limits-for-connections.md#consequences) tries 26 ways. As in etcd,
+            the quota is shared: a client that may write can fill it.
+
+            This page lists every limit, its setting, the metric that shows it, and what happens to a client that reaches it.
+            `LimitsPageTest` compares it with the code.
 
             - `metastore_client_refusals_total` counts refusals by the label `limit`, which is the name of the setting.
             - The member logs a warning when clients reach one of these limits, at most once a minute for each.
@@ -57,7 +61,6 @@ final class LimitsPage {
             Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|The request waits briefly, then `etcdserver: too many requests`. Unfinished requests of one client take half of it at most.
             Time without progress while others need the memory that a client holds|connection-stall-timeout|metastore_message_memory_dropped_connections_total|The connection is closed.
             Writes that wait for a place in the log|max-waiting-writes|etcd_server_proposals_pending|`etcdserver: too many requests` for clients that already have such writes
-            Bytes per second that one client can write in values of 256 KiB or more while others write|large-write-bytes|etcd_server_proposals_pending|The next of these writes waits for its time.
             Linearizable reads that wait until the member is up to date|max-waiting-reads|grpc_server_handled_total|`etcdserver: too many requests`
             Passwords from one client that wait to be checked|max-waiting-passwords|metastore_passwords_rejected_total|`etcdserver: too many requests`
             Requests for lists and searches that wait for a thread|max-waiting-searches|metastore_browse_rejected_total|`etcdserver: too many requests`

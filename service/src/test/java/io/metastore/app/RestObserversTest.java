@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.app.metrics.HttpMetrics;
 import io.metastore.app.metrics.Scrape;
-import io.metastore.connection.turn.MessageWork;
 import io.metastore.events.SlowWork;
 import io.metastore.http.HttpFixture;
+import io.metastore.message.MessageWork;
 import io.metastore.node.SoloMember;
 import io.metastore.node.kv.AmpleMemory;
 import io.metastore.rest.RestRoutes;

@@ -3,9 +3,6 @@ package io.metastore.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.Eventually;
-import io.metastore.connection.client.ClientConnections;
-import io.metastore.connection.client.ClientLimit;
-import io.metastore.connection.client.ConnectionLimits;
 import io.netty.bootstrap.ChannelInitializerExtension;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -31,7 +28,7 @@ import org.junit.jupiter.api.Test;
 final class AcceptHandlerTest {
     private static final int PATIENCE_MILLIS = 120_000;
     private static final int NO_DATA = -1;
-    private static final int WAITING_MAX = 4 * NewConnections.STARTING_MAX;
+    private static final int WAITING_MAX = 4 * AcceptHandler.STARTING_MAX;
 
     /** Remembers the addresses of clients in the order of their first turn. */
     @Sharable
@@ -46,17 +43,17 @@ final class AcceptHandlerTest {
     private final NioEventLoopGroup acceptor = new NioEventLoopGroup(1);
     private final NioEventLoopGroup threads = new NioEventLoopGroup(1);
     private final List<String> begun = new CopyOnWriteArrayList<>();
-    private final ClientConnections clients = new ClientConnections(System::nanoTime);
+    private ClientConnections clients;
     private final List<Socket> sockets = new ArrayList<>();
     private Channel server;
 
     private void listen(ConnectionLimits limits) {
-        clients.serve(limits, address -> true);
+        clients = PreparedConnections.clients(limits);
         server =
                 new ServerBootstrap()
                         .group(acceptor, threads)
                         .channel(NioServerSocketChannel.class)
-                        .handler(new AcceptHandler(clients))
+                        .handler(new AcceptHandler(clients, address -> true))
                         .childHandler(new Silent())
                         .bind(InetAddress.getLoopbackAddress(), 0)
                         .syncUninterruptibly()
@@ -108,7 +105,7 @@ final class AcceptHandlerTest {
     /** The event loop is busy with the connections of the first client. */
     @Test
     void a_client_that_opens_many_connections_delays_no_other() throws IOException {
-        int many = 4 * NewConnections.STARTING_MAX;
+        int many = 4 * AcceptHandler.STARTING_MAX;
         var free = new CountDownLatch(1);
         threads.execute(() -> Eventually.await(free));
         listen(limits(many + 1, many, PATIENCE_MILLIS));
@@ -121,7 +118,7 @@ final class AcceptHandlerTest {
         free.countDown();
 
         Eventually.until("all connections begin", () -> begun.size() == many + 1);
-        assertThat(begun.indexOf("127.0.0.2")).isLessThan(2 * NewConnections.STARTING_MAX);
+        assertThat(begun.indexOf("127.0.0.2")).isLessThan(2 * AcceptHandler.STARTING_MAX);
     }
 
     @Test
@@ -130,7 +127,7 @@ final class AcceptHandlerTest {
         var free = new CountDownLatch(1);
         threads.execute(() -> Eventually.await(free));
         listen(new ConnectionLimits(100, 100, waiting, 1, PATIENCE_MILLIS, 1));
-        for (int i = 0; i < NewConnections.STARTING_MAX + waiting; i++) {
+        for (int i = 0; i < AcceptHandler.STARTING_MAX + waiting; i++) {
             connect("127.0.0.1");
         }
 
@@ -152,13 +149,13 @@ final class AcceptHandlerTest {
         var free = new CountDownLatch(1);
         threads.execute(() -> Eventually.await(free));
         listen(limits(100, 100, PATIENCE_MILLIS));
-        for (int i = 0; i < 2 * NewConnections.STARTING_MAX; i++) {
+        for (int i = 0; i < 2 * AcceptHandler.STARTING_MAX; i++) {
             connect("127.0.0.1");
         }
-        awaitOpen(2 * NewConnections.STARTING_MAX);
+        awaitOpen(2 * AcceptHandler.STARTING_MAX);
 
         clients.stopListening();
-        var closed = Dismissal.of(clients, PATIENCE_MILLIS).toCompletableFuture();
+        var closed = clients.dismiss(PATIENCE_MILLIS).toCompletableFuture();
         free.countDown();
 
         closed.join();
@@ -183,7 +180,7 @@ final class AcceptHandlerTest {
         awaitRefusal();
         assertThat(clients.open()).isEqualTo(1);
 
-        Dismissal.of(clients, PATIENCE_MILLIS).toCompletableFuture().join();
+        clients.dismiss(PATIENCE_MILLIS).toCompletableFuture().join();
         assertThat(client.getInputStream().read()).isEqualTo(NO_DATA);
     }
 

@@ -32,7 +32,7 @@ final class DeferredFlushTest {
     @BeforeEach
     void open_two_calls() {
         channel.writeInbound(Frames.start(), Frames.call(1), Frames.call(3));
-        ConnectionHandlers.prepare(channel.pipeline());
+        channel.pipeline().addLast(new DeferredFlush(http2));
         channel.releaseOutbound();
     }
 

@@ -3,9 +3,8 @@ package io.metastore.grpc;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.metastore.connection.PreparedConnections;
-import io.metastore.connection.turn.MessageWork;
 import io.metastore.grpc.transport.GrpcRoute;
-import io.metastore.grpc.transport.GrpcServices;
+import io.metastore.message.MessageWork;
 import io.metastore.node.kv.AmpleMemory;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -32,11 +31,13 @@ public final class GrpcFixture implements AutoCloseable {
     public GrpcFixture(List<BindableService> services, ServerInterceptor... interceptors) {
         Router router = Router.router(vertx);
         PreparedConnections.on(router);
-        var served = new GrpcServices(services, List.of(interceptors));
         router.route()
                 .handler(
                         new GrpcRoute(
-                                served, MESSAGE_BYTES_MAX, new MessageWork(AmpleMemory::open)));
+                                services,
+                                List.of(interceptors),
+                                MESSAGE_BYTES_MAX,
+                                new MessageWork(AmpleMemory::open)));
         server = await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
     }
 

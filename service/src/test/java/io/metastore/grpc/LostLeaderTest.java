@@ -7,7 +7,8 @@ import io.grpc.stub.StreamObserver;
 import io.metastore.api.v3lockpb.LockGrpc;
 import io.metastore.api.v3lockpb.LockRequest;
 import io.metastore.api.v3lockpb.LockResponse;
-import io.metastore.grpc.interceptor.RequireLeaderInterceptor;
+import io.metastore.grpc.interceptor.CallRules;
+import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.Leadership.Leader;
 import io.vertx.core.http.HttpClient;
@@ -22,7 +23,8 @@ final class LostLeaderTest {
     private static final int SECONDS_MAX = 120;
 
     private final Leadership leadership = new Leadership(() -> 0, 1_000);
-    private final RequireLeaderInterceptor interceptor = new RequireLeaderInterceptor(leadership);
+    private final CallRules interceptor =
+            new CallRules(leadership::isKnown, () -> false, new CertificateUsers(false));
     private final CountDownLatch waiting = new CountDownLatch(1);
     private final CountDownLatch givenUp = new CountDownLatch(1);
 
@@ -37,8 +39,8 @@ final class LostLeaderTest {
             assertThat(waiting.await(SECONDS_MAX, TimeUnit.SECONDS)).isTrue();
 
             leadership.set(new Leader(0, 1, false));
-            for (int i = 0; i < RequireLeaderInterceptor.CHECKS_WITHOUT_LEADER_MAX; i++) {
-                interceptor.check();
+            for (int i = 0; i < CallRules.CHECKS_WITHOUT_LEADER_MAX; i++) {
+                interceptor.checkLeader();
             }
             HttpClientResponse response = GrpcFixture.await(call.response());
             assertThat(response.getHeader("grpc-message")).isEqualTo("etcdserver: no leader");

@@ -2,11 +2,10 @@ package io.metastore.grpc;
 
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
-import io.metastore.connection.turn.MessageWork;
+import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.grpc.interceptor.CertificateUsers;
-import io.metastore.grpc.interceptor.CredentialsInterceptor;
 import io.metastore.grpc.transport.GrpcRoute;
-import io.metastore.grpc.transport.GrpcServices;
+import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.NodeServices;
 import io.metastore.node.SoloMember;
@@ -31,13 +30,14 @@ public final class SoloServer implements AutoCloseable {
     /** Closes the member when it is closed. */
     public SoloServer(SoloMember member) {
         this.member = member;
-        var services =
-                new GrpcServices(services(member.node()), List.of(credentials(member.node())));
         Router router = Router.router(vertx);
         router.route()
                 .handler(
                         new GrpcRoute(
-                                services, MESSAGE_BYTES_MAX, new MessageWork(AmpleMemory::open)));
+                                services(member.node()),
+                                List.of(credentials(member.node())),
+                                MESSAGE_BYTES_MAX,
+                                new MessageWork(AmpleMemory::open)));
         server =
                 GrpcFixture.await(
                         vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
@@ -64,8 +64,8 @@ public final class SoloServer implements AutoCloseable {
     }
 
     static ServerInterceptor credentials(Node node) {
-        return new CredentialsInterceptor(
-                node.services().callers()::wantOrigins, new CertificateUsers(false));
+        return new CallRules(
+                () -> true, node.services().callers()::wantOrigins, new CertificateUsers(false));
     }
 
     public String endpoint() {

@@ -39,6 +39,10 @@ public final class HttpFixture implements AutoCloseable {
         return client;
     }
 
+    public Vertx vertx() {
+        return vertx;
+    }
+
     public int port() {
         return server.actualPort();
     }

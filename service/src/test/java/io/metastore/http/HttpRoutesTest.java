@@ -3,13 +3,13 @@ package io.metastore.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.metastore.connection.turn.MessageWork;
 import io.metastore.http.gateway.GatewayHandler;
 import io.metastore.http.gateway.GatewayLimits;
 import io.metastore.http.gateway.GatewayMethods;
 import io.metastore.http.health.HealthObserver;
 import io.metastore.http.health.HealthRoutes;
 import io.metastore.http.health.NodeChecks;
+import io.metastore.message.MessageWork;
 import io.metastore.node.kv.AmpleMemory;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;

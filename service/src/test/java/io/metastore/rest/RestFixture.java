@@ -2,8 +2,8 @@ package io.metastore.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.metastore.connection.turn.MessageWork;
 import io.metastore.http.HttpFixture;
+import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.SoloMember;
 import io.metastore.node.kv.AmpleMemory;

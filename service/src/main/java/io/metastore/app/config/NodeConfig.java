@@ -1,6 +1,6 @@
 package io.metastore.app.config;
 
-import io.metastore.connection.client.ConnectionLimits;
+import io.metastore.connection.ConnectionLimits;
 import io.metastore.console.ConsoleSettings;
 import io.metastore.log.LogSettings;
 import io.metastore.log.Rotation;

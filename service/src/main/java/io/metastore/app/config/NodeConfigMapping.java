@@ -1,7 +1,7 @@
 package io.metastore.app.config;
 
 import io.metastore.app.config.NodeConfig.Storage;
-import io.metastore.connection.client.ConnectionLimits;
+import io.metastore.connection.ConnectionLimits;
 import io.metastore.console.ConsoleSettings;
 import io.metastore.node.admission.RequestLimits;
 import io.metastore.node.maintenance.CompactionSettings;

@@ -1,7 +1,7 @@
 package io.metastore.app.metrics;
 
-import io.metastore.connection.client.ClientConnections;
-import io.metastore.connection.client.ClientLimit;
+import io.metastore.connection.ClientConnections;
+import io.metastore.connection.ClientLimit;
 import io.micrometer.core.instrument.MeterRegistry;
 
 /**

@@ -45,10 +45,6 @@ final class RpcCounters {
         handled[code.value()].increment();
     }
 
-    boolean isTimed() {
-        return durations != null;
-    }
-
     void took(long nanos) {
         if (durations != null) {
             durations.accept(nanos);

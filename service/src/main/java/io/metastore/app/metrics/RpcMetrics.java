@@ -3,6 +3,7 @@ package io.metastore.app.metrics;
 import com.google.protobuf.MessageLite;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -10,23 +11,47 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.inject.spi.Prioritized;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Counts calls and messages of every method. Each count exists from the start, so that a rate can
- * be told from the first call on. Any thread.
+ * be told from the first call on. Logs how each call ended at debug level, as etcd does. Any
+ * thread.
  */
 public final class RpcMetrics implements ServerInterceptor, Prioritized {
     /** Outermost, so that what other interceptors refuse is counted. */
     private static final int PRIORITY = 1_000_000;
 
+    private static final Logger LOG = Logger.getLogger(RpcMetrics.class);
+
+    /** The services whose unary calls have etcd's histogram of requests. */
+    private static final Set<String> REQUESTS = Set.of(KVGrpc.SERVICE_NAME, LeaseGrpc.SERVICE_NAME);
+
+    /**
+     * Measures requests from their start to their response.
+     *
+     * @param succeeded told how long each one took that did not fail
+     */
+    public record Timing(
+            NodeHistograms histograms, LongSupplier nanoTime, LongConsumer succeeded) {}
+
+    private record Outcomes(DurationHistogram succeeded, DurationHistogram failed) {}
+
+    private final Timing timing;
+    private final Map<String, Outcomes> requests = new HashMap<>();
     private final Map<String, RpcCounters> counters = new HashMap<>();
     private final LongAdder receivedBytes = new LongAdder();
     private final LongAdder sentBytes = new LongAdder();
@@ -37,11 +62,24 @@ public final class RpcMetrics implements ServerInterceptor, Prioritized {
      * @param extensive whether each method has a histogram of how long its calls take
      */
     public RpcMetrics(
-            MeterRegistry registry, Collection<ServiceDescriptor> services, boolean extensive) {
+            MeterRegistry registry,
+            Collection<ServiceDescriptor> services,
+            boolean extensive,
+            Timing timing) {
+        this.timing = timing;
         Meters meters = new Meters(registry);
         versions = new ClientVersions(meters);
         for (ServiceDescriptor service : services) {
             for (MethodDescriptor<?, ?> method : service.getMethods()) {
+                if (method.getType() == MethodDescriptor.MethodType.UNARY
+                        && REQUESTS.contains(service.getName())) {
+                    String bare = String.valueOf(method.getBareMethodName());
+                    requests.put(
+                            method.getFullMethodName(),
+                            new Outcomes(
+                                    timing.histograms().request(bare, true),
+                                    timing.histograms().request(bare, false)));
+                }
                 counters.computeIfAbsent(
                         method.getFullMethodName(),
                         name ->
@@ -110,7 +148,7 @@ public final class RpcMetrics implements ServerInterceptor, Prioritized {
         CountedCall(ServerCall<Q, S> call, RpcCounters counted) {
             super(call);
             this.counted = counted;
-            this.startNanos = counted.isTimed() ? System.nanoTime() : 0;
+            this.startNanos = timing.nanoTime().getAsLong();
         }
 
         @Override
@@ -122,7 +160,21 @@ public final class RpcMetrics implements ServerInterceptor, Prioritized {
 
         @Override
         public void close(Status status, Metadata trailers) {
-            ended(status.getCode());
+            long nanos = ended(status.getCode());
+            String method = getMethodDescriptor().getFullMethodName();
+            Outcomes outcomes = requests.get(method);
+            if (outcomes != null && status.isOk()) {
+                outcomes.succeeded().accept(nanos);
+                timing.succeeded().accept(nanos);
+            } else if (outcomes != null) {
+                outcomes.failed().accept(nanos);
+            }
+            if (LOG.isDebugEnabled()) {
+                Object remote = getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
+                LOG.debugf(
+                        "request stats method=%s remote=%s took=%dus status=%s",
+                        method, remote == null ? "unix" : remote, nanos / 1000, status.getCode());
+            }
             super.close(status, trailers);
         }
 
@@ -131,14 +183,14 @@ public final class RpcMetrics implements ServerInterceptor, Prioritized {
             receivedBytes.add(bytes(message));
         }
 
-        /** A call that is closed and cancelled at the same time has ended once. */
-        void ended(Status.Code code) {
+        /** Returns how long it took. A call that is both closed and cancelled counts once. */
+        long ended(Status.Code code) {
+            long nanos = timing.nanoTime().getAsLong() - startNanos;
             if (handled.compareAndSet(false, true)) {
                 counted.handled(code);
-                if (counted.isTimed()) {
-                    counted.took(System.nanoTime() - startNanos);
-                }
+                counted.took(nanos);
             }
+            return nanos;
         }
     }
 

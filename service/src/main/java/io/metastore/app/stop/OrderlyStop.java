@@ -1,8 +1,7 @@
 package io.metastore.app.stop;
 
-import io.metastore.connection.Dismissal;
-import io.metastore.connection.client.ClientConnections;
-import io.metastore.grpc.interceptor.EndlessCalls;
+import io.metastore.connection.ClientConnections;
+import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.node.Node;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -19,17 +18,16 @@ public final class OrderlyStop {
 
     private final Node node;
     private final ClientConnections clients;
-    private final EndlessCalls endlessCalls;
+    private final CallRules calls;
     private final long millisMax;
 
     /**
      * @param millisMax how long calls may take to finish
      */
-    public OrderlyStop(
-            Node node, ClientConnections clients, EndlessCalls endlessCalls, long millisMax) {
+    public OrderlyStop(Node node, ClientConnections clients, CallRules calls, long millisMax) {
         this.node = node;
         this.clients = clients;
-        this.endlessCalls = endlessCalls;
+        this.calls = calls;
         this.millisMax = millisMax;
     }
 
@@ -49,9 +47,9 @@ public final class OrderlyStop {
     public void run() {
         clients.stopListening();
         node.handOver();
-        CompletableFuture<Void> left = Dismissal.of(clients, millisMax).toCompletableFuture();
+        CompletableFuture<Void> left = clients.dismiss(millisMax).toCompletableFuture();
         node.watches().close();
-        endlessCalls.end();
+        calls.endEndless();
         try {
             left.get(millisMax, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {

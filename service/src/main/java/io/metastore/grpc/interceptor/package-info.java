@@ -1,4 +1,4 @@
-/** What applies to all gRPC calls, such as credentials and the requests that a learner rejects. */
+/** What applies to all gRPC calls, also to those of the gateway. */
 @NullMarked
 package io.metastore.grpc.interceptor;
 

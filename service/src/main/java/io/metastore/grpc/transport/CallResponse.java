@@ -4,15 +4,15 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.metastore.connection.turn.ResponseTurns;
+import io.metastore.message.VertxInternals;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.net.impl.ConnectionBase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -34,31 +34,23 @@ final class CallResponse {
      * Messages from this size on wait outside the heap until the client reads them. The collector
      * would copy them again and again, and all clients would wait for it.
      */
-    private static final int OFF_HEAP_BYTES_MIN = ResponseTurns.LARGE_BYTES_MIN;
+    private static final int OFF_HEAP_BYTES_MIN = 64 << 10;
 
     /** Larger ones are too large for the allocator's pool. The collector does not copy them. */
     private static final int OFF_HEAP_BYTES_MAX = 4 << 20;
 
     private final HttpServerResponse response;
-    private final ConnectionBase connection;
-    private final Runnable ready;
+    private final Channel channel;
     private boolean hasMessages;
 
-    /** For a call with large messages. */
-    private @Nullable ResponseTurns turns;
-
-    /**
-     * @param ready called when the response may be ready for more messages
-     */
-    CallResponse(HttpServerRequest request, Runnable ready) {
-        this.ready = ready;
+    CallResponse(HttpServerRequest request) {
         this.response = request.response();
-        this.connection = (ConnectionBase) request.connection();
+        this.channel = VertxInternals.channel(request);
         response.putHeader(HttpHeaders.CONTENT_TYPE, GRPC);
     }
 
     boolean isReady() {
-        return !response.closed() && !response.writeQueueFull() && !isWaiting();
+        return !response.closed() && !response.writeQueueFull();
     }
 
     /** Sent with the first message, or with the status if there is no message. */
@@ -72,29 +64,6 @@ final class CallResponse {
         }
         hasMessages = true;
         int size = PREFIX_BYTES + message.getSerializedSize();
-        if (size >= OFF_HEAP_BYTES_MIN && turns == null) {
-            turns = new ResponseTurns(connection.channel(), ready);
-        }
-        inOrder(size, () -> write(message, size));
-    }
-
-    private boolean isWaiting() {
-        return turns != null && turns.areAwaited();
-    }
-
-    /** Large messages wait for the client's turn, and so does everything after them. */
-    private void inOrder(int bytes, Runnable write) {
-        if (turns == null) {
-            write.run();
-        } else {
-            turns.send(bytes, write);
-        }
-    }
-
-    private void write(MessageLite message, int size) {
-        if (response.closed()) {
-            return;
-        }
         ByteBuf bytes = outsideHeap(size);
         if (bytes == null) {
             response.write(Buffer.buffer(write(message, ByteBuffer.allocate(size)).array()));
@@ -124,10 +93,7 @@ final class CallResponse {
      * The client would receive what others write to this memory. Empty data waits behind it.
      */
     private void releaseAfterWrites(ByteBuf bytes) {
-        connection
-                .channel()
-                .writeAndFlush(Unpooled.EMPTY_BUFFER)
-                .addListener(written -> bytes.release());
+        channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> bytes.release());
     }
 
     private static ByteBuffer write(MessageLite message, ByteBuffer bytes) {
@@ -147,10 +113,6 @@ final class CallResponse {
      * stay half-open.
      */
     void end(Status status, Metadata trailers, BooleanSupplier clientHasEnded) {
-        inOrder(0, () -> endNow(status, trailers, clientHasEnded));
-    }
-
-    private void endNow(Status status, Metadata trailers, BooleanSupplier clientHasEnded) {
         if (response.closed()) {
             return;
         }

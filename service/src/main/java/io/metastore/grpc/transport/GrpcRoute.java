@@ -1,51 +1,65 @@
 package io.metastore.grpc.transport;
 
+import io.grpc.BindableService;
 import io.grpc.Metadata;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.metastore.connection.turn.MessageWork;
+import io.metastore.connection.ClientPipeline;
+import io.metastore.message.MessageWork;
 import io.vertx.core.Handler;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Handles gRPC calls on the client port. Event loop. */
 public final class GrpcRoute implements Handler<RoutingContext> {
-    private static final String GRPC = "application/grpc";
 
     private static final Pattern TIMEOUT = Pattern.compile("[0-9]{1,8}[HMSmun]");
 
-    private final GrpcServices services;
+    private final Set<String> services = new HashSet<>();
+    private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
     private final int messageBytesMax;
     private final MessageWork work;
 
-    public GrpcRoute(GrpcServices services, int messageBytesMax, MessageWork work) {
-        this.services = services;
+    /**
+     * @param interceptors interceptors for every call; the last one runs first
+     */
+    public GrpcRoute(
+            Iterable<? extends BindableService> services,
+            List<ServerInterceptor> interceptors,
+            int messageBytesMax,
+            MessageWork work) {
         this.work = work;
         this.messageBytesMax = messageBytesMax;
-    }
-
-    public static boolean isGrpc(HttpServerRequest request) {
-        String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
-        return request.version() == HttpVersion.HTTP_2 && type != null && type.startsWith(GRPC);
+        for (BindableService service : services) {
+            var definition = ServerInterceptors.intercept(service, interceptors);
+            this.services.add(definition.getServiceDescriptor().getName());
+            for (ServerMethodDefinition<?, ?> method : definition.getMethods()) {
+                methods.put("/" + method.getMethodDescriptor().getFullMethodName(), method);
+            }
+        }
     }
 
     @Override
     public void handle(RoutingContext routing) {
         HttpServerRequest request = routing.request();
-        if (!isGrpc(request)) {
+        if (!ClientPipeline.isGrpc(request)) {
             routing.next();
             return;
         }
         try {
-            start(services.at(request.path()), request);
+            start(at(request.path()), request);
         } catch (StatusException e) {
             request.resume();
-            new CallResponse(request, () -> {})
-                    .end(e.getStatus(), new Metadata(), request::isEnded);
+            new CallResponse(request).end(e.getStatus(), new Metadata(), request::isEnded);
         }
     }
 
@@ -61,5 +75,24 @@ public final class GrpcRoute implements Handler<RoutingContext> {
         // Fails if it is malformed, and then nothing may receive the body.
         Metadata headers = HttpMetadata.read(request.headers());
         new Http2Call<>(method, request, reader, work).start(headers);
+    }
+
+    private ServerMethodDefinition<?, ?> at(String path) throws StatusException {
+        ServerMethodDefinition<?, ?> method = methods.get(path);
+        if (method == null) {
+            throw Status.UNIMPLEMENTED.withDescription(unknown(path)).asException();
+        }
+        return method;
+    }
+
+    private String unknown(String path) {
+        int end = path.lastIndexOf('/');
+        if (end <= 0) {
+            return "malformed method name: \"" + path + "\"";
+        }
+        String service = path.substring(1, end);
+        return services.contains(service)
+                ? "unknown method " + path.substring(end + 1) + " for service " + service
+                : "unknown service " + service;
     }
 }

@@ -10,9 +10,8 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
-import io.metastore.connection.Drain;
-import io.metastore.connection.guard.FailedRequests;
-import io.metastore.connection.turn.MessageWork;
+import io.metastore.message.Drain;
+import io.metastore.message.MessageWork;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import java.io.InputStream;
@@ -45,7 +44,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
             MessageWork work) {
         this.method = method;
         this.request = request;
-        this.response = new CallResponse(request, () -> tell(Listener::onReady));
+        this.response = new CallResponse(request);
         boolean single = getMethodDescriptor().getType().clientSendsOneMessage();
         this.messages = new RequestMessages(request, reader, work, this, single);
     }
@@ -118,15 +117,8 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     /** Ends the call with an error that did not come from the service. */
     private void abort(Status status) {
         if (!ended) {
-            end(status, new Metadata());
+            response.end(status, new Metadata(), messages::isBodyEnded);
             cancel();
-        }
-    }
-
-    private void end(Status status, Metadata trailers) {
-        response.end(status, trailers, messages::isBodyEnded);
-        if (FailedRequests.asksForTooMuch(status)) {
-            FailedRequests.refused(request);
         }
     }
 
@@ -160,7 +152,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     public void close(Status status, Metadata trailers) {
         if (!ended) {
             ended = true;
-            end(status, trailers);
+            response.end(status, trailers, messages::isBodyEnded);
             guarded(listener::onComplete);
         }
     }

@@ -2,7 +2,7 @@ package io.metastore.grpc.transport;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.metastore.connection.memory.UnreadData;
+import io.metastore.message.UnreadData;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;

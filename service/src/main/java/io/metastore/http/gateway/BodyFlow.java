@@ -1,6 +1,6 @@
 package io.metastore.http.gateway;
 
-import io.metastore.connection.turn.MessageWork;
+import io.metastore.message.MessageWork;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.concurrent.Executors;
 

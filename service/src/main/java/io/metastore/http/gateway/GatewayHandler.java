@@ -3,9 +3,9 @@ package io.metastore.http.gateway;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Status;
-import io.metastore.connection.Drain;
-import io.metastore.connection.memory.BodyMemory;
-import io.metastore.connection.turn.MessageWork;
+import io.metastore.connection.ClientPipeline;
+import io.metastore.message.Drain;
+import io.metastore.message.MessageWork;
 import io.metastore.node.kv.MessageMemory.Reservation;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
@@ -105,7 +105,7 @@ public final class GatewayHandler implements Handler<RoutingContext> {
                     }
                     // A single request is kept until the body ends.
                     if (method.takesStream() && input.isEmpty() && !call.isBehind()) {
-                        BodyMemory.isFree(request);
+                        ClientPipeline.bodyIsRead(request);
                     }
                 });
         request.endHandler(end -> input.end());

@@ -2,7 +2,7 @@ package io.metastore.http.gateway;
 
 import com.google.protobuf.Message;
 import io.grpc.Status;
-import io.metastore.connection.turn.MessageWork;
+import io.metastore.message.MessageWork;
 import io.metastore.node.kv.MessageMemory.Reservation;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;

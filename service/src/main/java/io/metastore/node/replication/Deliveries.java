@@ -8,8 +8,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Collects responses by their executor, so that each event loop is woken once for many. Not
- * thread-safe.
+ * Hands work to event loops in batches. Collects responses by their executor, so that each event
+ * loop is woken once for many. Not thread-safe.
  */
 final class Deliveries {
     private final Map<Executor, List<Runnable>> byExecutor = new IdentityHashMap<>();
@@ -25,6 +25,19 @@ final class Deliveries {
         }
         byExecutor.forEach(Deliveries::deliver);
         byExecutor.clear();
+    }
+
+    /**
+     * Runs a task after the other events that an event loop is handling, so that requests which
+     * arrive together can share work.
+     */
+    static void atEndOfTurn(Executor eventLoop, Runnable task) {
+        try {
+            eventLoop.execute(task);
+        } catch (RejectedExecutionException e) {
+            // The event loop has ended, but requests from others may be waiting for this task.
+            task.run();
+        }
     }
 
     private static void deliver(Executor executor, List<Runnable> group) {

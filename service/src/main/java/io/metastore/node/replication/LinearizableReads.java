@@ -87,7 +87,7 @@ public final class LinearizableReads {
             inFlight = true;
         }
         // Reads that arrive in the same turn of the event loop share the barrier.
-        EventLoopTurn.atEnd(executor, () -> next(List.of()));
+        Deliveries.atEndOfTurn(executor, () -> next(List.of()));
         return read.answer();
     }
 

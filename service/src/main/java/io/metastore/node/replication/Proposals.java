@@ -8,6 +8,7 @@ import io.metastore.apply.ClientWrites;
 import io.metastore.apply.Outcome;
 import io.metastore.command.Command;
 import io.metastore.mvcc.AnswerRoom;
+import io.metastore.node.replication.EntriesInFlight.ProposedEntry;
 import io.metastore.node.runtime.Failures;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +116,7 @@ public final class Proposals {
             }
             gathering = true;
         }
-        EventLoopTurn.atEnd(executor, this::sendGathered);
+        Deliveries.atEndOfTurn(executor, this::sendGathered);
         return pending.answer();
     }
 
@@ -243,8 +244,7 @@ public final class Proposals {
             if (queue.isEmpty() || inFlight.isFull() || inFlight.isHeldUp()) {
                 return null;
             }
-            List<PendingCommand> commands = queue.takeEntry(nanoTime.getAsLong());
-            return commands.isEmpty() ? null : inFlight.add(commands);
+            return inFlight.add(queue.takeEntry());
         }
     }
 

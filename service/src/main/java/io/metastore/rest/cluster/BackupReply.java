@@ -2,7 +2,7 @@ package io.metastore.rest.cluster;
 
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
-import io.metastore.connection.Drain;
+import io.metastore.message.Drain;
 import io.metastore.node.access.Caller;
 import io.metastore.node.maintenance.BackupService;
 import io.metastore.node.maintenance.BackupStream;

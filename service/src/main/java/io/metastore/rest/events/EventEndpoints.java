@@ -53,7 +53,7 @@ public final class EventEndpoints {
     }
 
     private EventStream.Source source(Exchange exchange) {
-        EventLoop eventLoop = exchange.context().nettyEventLoop();
+        EventLoop eventLoop = exchange.eventLoop();
         return new EventStream.Source(
                 hub, changes.computeIfAbsent(eventLoop, SharedChanges::new), limits);
     }

@@ -2,7 +2,7 @@ package io.metastore.rest.events;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchResponse;
-import io.metastore.connection.Drain;
+import io.metastore.message.Drain;
 import io.metastore.node.access.WatchAccess;
 import io.metastore.rest.exchange.EventSourceRetry;
 import io.metastore.rest.exchange.Exchange;
@@ -67,8 +67,7 @@ final class EventStream implements WatchSink {
         if (!ended) {
             begin();
             timer =
-                    exchange.context()
-                            .nettyEventLoop()
+                    exchange.eventLoop()
                             .scheduleAtFixedRate(
                                     () -> tick(limits.quietPerProgress()),
                                     limits.keepAliveMillis(),

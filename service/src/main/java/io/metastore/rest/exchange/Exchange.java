@@ -1,6 +1,8 @@
 package io.metastore.rest.exchange;
 
-import io.metastore.connection.turn.MessageWork;
+import io.metastore.message.MessageWork;
+import io.metastore.message.VertxInternals;
+import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -8,13 +10,11 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
-import io.vertx.core.impl.ContextInternal;
 import io.vertx.core.net.SocketAddress;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
@@ -27,7 +27,7 @@ public final class Exchange {
     private static final Pattern REQUEST_ID = Pattern.compile("[!-~]{1,128}");
 
     private final HttpServerRequest request;
-    private final ContextInternal context;
+    private final EventLoop eventLoop;
     private final Target target;
     private final String requestId;
     private final LongSupplier revision;
@@ -40,13 +40,12 @@ public final class Exchange {
      */
     public Exchange(
             HttpServerRequest request,
-            ContextInternal context,
             Target target,
             LongSupplier revision,
             MessageWork largeWork) {
         this.largeWork = largeWork;
         this.request = request;
-        this.context = context;
+        this.eventLoop = VertxInternals.channel(request).eventLoop();
         this.target = target;
         this.revision = revision;
         String sent = request.getHeader("X-Request-Id");
@@ -68,13 +67,9 @@ public final class Exchange {
         return requestId;
     }
 
-    public ContextInternal context() {
-        return context;
-    }
-
     /** Runs tasks on the event loop of the request. */
-    public Executor eventLoop() {
-        return context.nettyEventLoop();
+    public EventLoop eventLoop() {
+        return eventLoop;
     }
 
     /** Whether documents have an envelope around them. */
@@ -143,7 +138,8 @@ public final class Exchange {
         if (bytes > BYTES_AT_ONCE_MAX) {
             SocketAddress remote = request.remoteAddress();
             String client = remote == null ? "" : Objects.toString(remote.hostAddress(), "");
-            return Future.fromCompletionStage(largeWork.call(client, bytes, work), context)
+            return Future.fromCompletionStage(
+                            largeWork.call(client, bytes, work), VertxInternals.context(request))
                     .toCompletionStage();
         }
         try {

@@ -38,8 +38,7 @@ final class ChangeWait implements WatchSink {
         Exchange exchange = call.exchange();
         ChangeWait wait = new ChangeWait(hub, call, key);
         ScheduledFuture<?> timer =
-                exchange.context()
-                        .nettyEventLoop()
+                exchange.eventLoop()
                         .schedule(
                                 () -> wait.changed.complete(false), millis, TimeUnit.MILLISECONDS);
         exchange.request().response().closeHandler(closed -> wait.changed.complete(false));

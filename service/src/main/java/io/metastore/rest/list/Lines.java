@@ -1,6 +1,6 @@
 package io.metastore.rest.list;
 
-import io.metastore.connection.Drain;
+import io.metastore.message.Drain;
 import io.metastore.node.access.Caller;
 import io.metastore.node.browse.Level;
 import io.metastore.node.browse.LevelEntry;

@@ -1,6 +1,6 @@
 package io.metastore.rest.routing;
 
-import io.metastore.connection.turn.MessageWork;
+import io.metastore.message.MessageWork;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.Origin;
@@ -14,7 +14,6 @@ import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.impl.ContextInternal;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
@@ -73,9 +72,7 @@ public final class RestHandler implements Handler<RoutingContext> {
         }
         // Data that arrives before a handler is set must not be lost.
         request.pause();
-        ContextInternal context = (ContextInternal) routing.vertx().getOrCreateContext();
-        Exchange exchange =
-                new Exchange(request, context, target, member.revision(), member.largeWork());
+        Exchange exchange = new Exchange(request, target, member.revision(), member.largeWork());
         CompletionStage<? extends Reply> reply;
         try {
             reply = answer(exchange);

@@ -12,12 +12,13 @@ import org.junit.jupiter.api.Test;
 final class RequestDurationsTest {
     private final Scrape scrape = new Scrape();
     private long nowNanos = 7;
-    private final RequestDurations durations =
-            new RequestDurations(
-                    new NodeHistograms(scrape.registry()),
+    private final RpcMetrics durations =
+            new RpcMetrics(
+                    scrape.registry(),
                     List.of(KVGrpc.getServiceDescriptor(), LeaseGrpc.getServiceDescriptor()),
-                    () -> nowNanos,
-                    nanos -> {});
+                    false,
+                    new RpcMetrics.Timing(
+                            new NodeHistograms(scrape.registry()), () -> nowNanos, nanos -> {}));
 
     @Test
     void unary_call_is_measured_from_its_start_to_its_answer() {
@@ -50,8 +51,12 @@ final class RequestDurationsTest {
         var call = new StubCall<>(LeaseGrpc.getLeaseKeepAliveMethod());
         call.start(durations, new Metadata());
 
-        assertThat(call.seen()).isSameAs(call);
-        assertThat(scrape.samples().keySet()).noneMatch(name -> name.contains("LeaseKeepAlive"));
+        call.seen().close(Status.OK, new Metadata());
+
+        assertThat(scrape.samples().keySet())
+                .filteredOn(name -> name.startsWith("etcd_server_request_duration"))
+                .isNotEmpty()
+                .noneMatch(name -> name.contains("LeaseKeepAlive"));
     }
 
     private static String sample(String figure, String method, boolean success) {

@@ -27,7 +27,13 @@ final class RpcMetricsTest {
             new RpcMetrics(
                     scrape.registry(),
                     List.of(KVGrpc.getServiceDescriptor(), WatchGrpc.getServiceDescriptor()),
-                    false);
+                    false,
+                    timing());
+
+    private static RpcMetrics.Timing timing() {
+        return new RpcMetrics.Timing(
+                new NodeHistograms(new Scrape().registry()), System::nanoTime, nanos -> {});
+    }
 
     @Test
     void every_count_of_every_method_is_there_from_the_start() {
@@ -71,7 +77,11 @@ final class RpcMetricsTest {
         assertThat(scrape.types()).doesNotContainKey("grpc_server_handling_seconds");
         Scrape extensive = new Scrape();
         var timed =
-                new RpcMetrics(extensive.registry(), List.of(KVGrpc.getServiceDescriptor()), true);
+                new RpcMetrics(
+                        extensive.registry(),
+                        List.of(KVGrpc.getServiceDescriptor()),
+                        true,
+                        timing());
         var call = new StubCall<PutRequest, PutResponse>(KVGrpc.getPutMethod());
 
         call.start(timed, new Metadata());

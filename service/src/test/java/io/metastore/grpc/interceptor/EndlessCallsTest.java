@@ -30,7 +30,8 @@ final class EndlessCallsTest {
     private static final String UNAVAILABLE = "14";
 
     private final Semaphore started = new Semaphore(0);
-    private final EndlessCalls calls = new EndlessCalls();
+    private final CallRules calls =
+            new CallRules(() -> true, () -> false, new CertificateUsers(false));
     private final GrpcFixture server =
             new GrpcFixture(
                     List.of(new SilentWatch(), new SilentLock(), new SilentSnapshot()), calls);
@@ -55,7 +56,7 @@ final class EndlessCallsTest {
         var lock = call("v3lockpb.Lock/Lock");
         var snapshot = call("etcdserverpb.Maintenance/Snapshot");
 
-        calls.end();
+        calls.endEndless();
 
         for (var ended : List.of(watch, lock)) {
             var headers = GrpcFixture.await(ended).headers();

@@ -1,0 +1,128 @@
+package io.metastore.connection;
+
+import io.metastore.log.LogLine;
+import io.metastore.node.kv.MessageMemory;
+import io.netty.channel.Channel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.util.concurrent.GlobalEventExecutor;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jboss.logging.Logger;
+
+/**
+ * The connections of all clients, from the moment the system accepts them until they are closed.
+ * Any thread.
+ */
+public final class ClientConnections {
+    private static final Logger LOG = Logger.getLogger(ClientConnections.class);
+
+    /** A client decides how often it meets a limit, so each limit is logged once in this time. */
+    private static final long LOG_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    final ChannelGroup listeners = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+
+    /** Those that have an event loop. */
+    final ChannelGroup begun = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+
+    final AtomicInteger connections = new AtomicInteger();
+    final AtomicInteger calls = new AtomicInteger();
+    final SilenceLimits silence;
+    final Supplier<MessageMemory> memory;
+    final LongSupplier nanoTime;
+
+    private final ConnectionLimits limits;
+    private final Map<ClientLimit, Long> refusals = new EnumMap<>(ClientLimit.class);
+    private final Map<ClientLimit, Long> loggedNanos = new EnumMap<>(ClientLimit.class);
+    private volatile boolean leaving;
+
+    /**
+     * @param memory asked with the first connection, because the routes exist before the node
+     */
+    public ClientConnections(
+            ConnectionLimits limits,
+            SilenceLimits silence,
+            Supplier<MessageMemory> memory,
+            LongSupplier nanoTime) {
+        this.limits = limits;
+        this.silence = silence;
+        this.memory = memory;
+        this.nanoTime = nanoTime;
+    }
+
+    ConnectionLimits limits() {
+        return limits;
+    }
+
+    public int open() {
+        return connections.get();
+    }
+
+    /** Calls in progress over HTTP/2, streams included. */
+    public int openCalls() {
+        return calls.get();
+    }
+
+    /** How often clients met a limit. */
+    public synchronized long refusals(ClientLimit limit) {
+        return refusals.getOrDefault(limit, 0L);
+    }
+
+    /** Counts that a client met a limit, and logs it. */
+    synchronized void refused(ClientLimit limit, Channel client) {
+        long times = refusals.merge(limit, 1L, Long::sum);
+        long now = nanoTime.getAsLong();
+        if (times == 1 || now - loggedNanos.getOrDefault(limit, now) >= LOG_PAUSE_NANOS) {
+            loggedNanos.put(limit, now);
+            LogLine.warn(limit.consequence())
+                    .detail("limit", limit.title())
+                    .detail("client", String.valueOf(client.remoteAddress()))
+                    .detail("times", times)
+                    .to(LOG);
+        }
+    }
+
+    /** Whether clients have to use other members, because this one stops. */
+    public boolean areLeaving() {
+        return leaving;
+    }
+
+    /** Releases the addresses for clients. Connections stay open. */
+    public void stopListening() {
+        leaving = true;
+        listeners.close().awaitUninterruptibly();
+    }
+
+    /**
+     * Asks all clients to leave, without failing their calls. A connection closes when its last
+     * call ends, and those of HTTP/1.1 after the current response.
+     *
+     * @param millisMax time after which the remaining connections are closed
+     * @return completes when all connections are closed
+     */
+    public CompletionStage<Void> dismiss(long millisMax) {
+        begun.forEach(channel -> channel.eventLoop().execute(() -> dismiss(channel, millisMax)));
+        var closed = new CompletableFuture<Void>();
+        begun.newCloseFuture().addListener(done -> closed.complete(null));
+        return closed;
+    }
+
+    /** Over HTTP/2, the client learns which calls are still served. */
+    private static void dismiss(Channel channel, long millisMax) {
+        Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
+        Http1Requests requests = channel.pipeline().get(Http1Requests.class);
+        if (http2 != null) {
+            http2.gracefulShutdownTimeoutMillis(millisMax);
+        }
+        if (requests == null || requests.closeWhenAnswered()) {
+            var unused = channel.close();
+        }
+    }
+}

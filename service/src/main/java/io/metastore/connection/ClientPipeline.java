@@ -1,0 +1,194 @@
+package io.metastore.connection;
+
+import io.metastore.message.VertxInternals;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.util.AttributeKey;
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.RoutingContext;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import jdk.net.ExtendedSocketOptions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Installs all handlers of a client's connection, as soon as its protocol is known. Until then it
+ * is the first handler itself, and closes the connection if that takes too long. Event loop.
+ *
+ * <pre>
+ *        HTTP/2                                      HTTP/1.1
+ *        socket                                      socket
+ *   ReadGate       whether the connection reads      CountedWrites  unread responses
+ *   (TLS)                                            (TLS)
+ *   Http2Guard     floods, silence, unread data      (decoder, encoder)
+ *   (Vert.x)       and inside of it:                 Http1Requests  unfinished requests
+ *     Http2Calls     open calls, unfinished requests (Vert.x)
+ *     CountedFlow    unread responses
+ *     ClosedStreams  ends each stream once
+ *   DeferredFlush  one flush for each turn
+ * </pre>
+ */
+public final class ClientPipeline extends ChannelInboundHandlerAdapter {
+    private static final AttributeKey<ClientPipeline> KEY =
+            AttributeKey.valueOf(ClientPipeline.class.getName());
+
+    /** A connection delivers this much at most before the event loop serves the next one. */
+    private static final int READ_BYTES_MAX = 16 << 10;
+
+    private static final int READ_BYTES_MIN = 2 << 10;
+
+    /** How often a connection may fill its socket in one task; the second time finds it full. */
+    private static final int WRITES_PER_TASK = 2;
+
+    /** As in etcd, the system detects a lost client after two and a half minutes. */
+    private static final int PROBE_SECONDS = 15;
+
+    private static final int PROBES = 9;
+
+    private final ClientConnections clients;
+    private final Channel channel;
+    private final ConnectionAccount account;
+    private @Nullable Future<?> deadline;
+    private @Nullable Http2Guard guard;
+    private boolean installed;
+
+    /**
+     * @param clientRequests the memory of unfinished requests on all connections of this client
+     */
+    ClientPipeline(ClientConnections clients, Channel channel, AtomicLong clientRequests) {
+        this.clients = clients;
+        this.channel = channel;
+        this.account = new ConnectionAccount(clients, channel, clientRequests);
+    }
+
+    /** Takes over a connection that the system has accepted. */
+    ClientPipeline open() {
+        channel.attr(KEY).set(this);
+        channel.pipeline().addFirst(this);
+        return this;
+    }
+
+    /** Must see every request, before the route that serves it. */
+    public static Handler<RoutingContext> route(ClientConnections clients) {
+        return routing -> {
+            begin(clients, routing.request());
+            routing.next();
+        };
+    }
+
+    private static void begin(ClientConnections clients, HttpServerRequest request) {
+        ChannelHandlerContext transport = VertxInternals.transport(request);
+        Channel channel = transport.channel();
+        ClientPipeline known = channel.attr(KEY).get();
+        // In Quarkus' development mode and in tests, no AcceptHandler has seen the connection.
+        var pipeline =
+                known != null
+                        ? known
+                        : new ClientPipeline(clients, channel, new AtomicLong()).open();
+        if (!pipeline.installed) {
+            pipeline.install(transport);
+        }
+        if (pipeline.guard != null && !isGrpc(request)) {
+            pipeline.account.expectBody(request.streamId());
+        }
+    }
+
+    public static boolean isGrpc(HttpServerRequest request) {
+        String type = request.getHeader(HttpHeaders.CONTENT_TYPE);
+        return request.version() == HttpVersion.HTTP_2
+                && type != null
+                && type.startsWith("application/grpc");
+    }
+
+    /** Called when the member has read all that has arrived of a body, and keeps none of it. */
+    public static void bodyIsRead(HttpServerRequest request) {
+        ClientPipeline pipeline = VertxInternals.channel(request).attr(KEY).get();
+        if (pipeline != null) {
+            pipeline.account.bodyIsRead(request.streamId());
+        }
+    }
+
+    private void install(ChannelHandlerContext transport) {
+        ChannelPipeline pipeline = channel.pipeline();
+        if (transport.handler() instanceof Http2ConnectionHandler http2) {
+            if (guard == null) {
+                guard = new Http2Guard(clients, http2, new ReadGate(channel));
+                Http2Calls.on(http2, clients, account, guard);
+                CountedFlow.on(http2.connection(), account);
+                ClosedStreams.on(http2);
+            }
+            if (pipeline.get(HttpRequestDecoder.class) != null) {
+                // Vert.x removes all handlers when an upgrade from HTTP/1.1 is complete.
+                return;
+            }
+            pipeline.addFirst(guard.gate());
+            pipeline.addBefore(transport.name(), null, guard);
+            pipeline.addAfter(transport.name(), null, new DeferredFlush(http2));
+        } else {
+            pipeline.addFirst(new Http1Requests.CountedWrites(account));
+            pipeline.addBefore(transport.name(), null, new Http1Requests(account));
+        }
+        installed = true;
+        if (pipeline.context(this) != null) {
+            pipeline.remove(this);
+        }
+    }
+
+    /** A client of HTTP/2 can send floods without any request. */
+    private void installForHttp2() {
+        Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
+        if (!installed && http2 != null && (guard != null || http2.decoder().prefaceReceived())) {
+            install(channel.pipeline().context(http2));
+        }
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        context.fireChannelRead(message);
+        installForHttp2();
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        var config = channel.config();
+        config.setRecvByteBufAllocator(
+                new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_MIN, READ_BYTES_MAX)
+                        .maxMessagesPerRead(1));
+        config.setOption(ChannelOption.WRITE_SPIN_COUNT, WRITES_PER_TASK);
+        config.setOption(ChannelOption.SO_KEEPALIVE, true);
+        config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), PROBE_SECONDS);
+        config.setOption(
+                NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), PROBE_SECONDS);
+        config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
+        account.open();
+        long millis = clients.limits().startMillisMax();
+        deadline = context.executor().schedule(this::expire, millis, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        if (deadline != null && (installed || !channel.isOpen())) {
+            deadline.cancel(false);
+        }
+    }
+
+    private void expire() {
+        // With TLS, frames can arrive between two reads: when a handshake ends on its thread.
+        installForHttp2();
+        if (!installed && channel.isOpen()) {
+            clients.refused(ClientLimit.START_TIME, channel);
+            account.drop();
+        }
+    }
+}

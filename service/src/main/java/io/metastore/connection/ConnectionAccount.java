@@ -1,0 +1,153 @@
+package io.metastore.connection;
+
+import io.metastore.message.UnfinishedMessage;
+import io.metastore.node.kv.MessageMemory;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.util.collection.IntObjectHashMap;
+import io.netty.util.collection.IntObjectMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Counts the memory that the messages of a connection use: responses that the client has not read
+ * and requests that are incomplete. Updated on the connection's event loop, readable from any
+ * thread.
+ */
+final class ConnectionAccount implements MessageMemory.Holder {
+    /** The stream of a request over HTTP/1.1, as Vert.x calls it. */
+    static final int NO_STREAM = -1;
+
+    /** A client that transfers less than this within a certain time counts as stalled. */
+    private static final long PROGRESS_BYTES = 64 << 10;
+
+    /** Incomplete requests up to this size are counted but never rejected. */
+    private static final int SMALL_BYTES = 16 << 10;
+
+    private final MessageMemory memory;
+    private final Channel channel;
+    private final LongSupplier nanoTime;
+    private final MessageMemory.Reservation held;
+    private final IntObjectMap<UnfinishedMessage> requests = new IntObjectHashMap<>();
+
+    /** The memory of all incomplete requests of the client, on any of its connections. */
+    private final AtomicLong clientRequests;
+
+    private volatile long progressNanos;
+    private long moved;
+    private boolean closed;
+
+    ConnectionAccount(ClientConnections clients, Channel channel, AtomicLong clientRequests) {
+        this.memory = clients.memory.get();
+        this.held = memory.open();
+        this.channel = channel;
+        this.nanoTime = clients.nanoTime;
+        this.clientRequests = clientRequests;
+    }
+
+    /** Counts the connection until it is closed. */
+    void open() {
+        memory.add(this);
+        channel.closeFuture().addListener(done -> close());
+    }
+
+    /** Notes a request whose body, unlike that of gRPC, is one message whatever its bytes are. */
+    void expectBody(int stream) {
+        requests.put(stream, new UnfinishedMessage(false));
+    }
+
+    /**
+     * Counts a part of a request. The incomplete requests of one client take no more than half of
+     * the memory, so that others can still send theirs.
+     *
+     * @return false if the request is large and there is not enough memory
+     */
+    boolean receive(int stream, ByteBuf data) {
+        if (closed) {
+            return true;
+        }
+        UnfinishedMessage request =
+                requests.computeIfAbsent(stream, id -> new UnfinishedMessage(id != NO_STREAM));
+        long before = request.memoryBytes();
+        long bytes = request.add(data);
+        long more = request.memoryBytes() - before;
+        boolean full =
+                memory.usedBytes() >= memory.bytesMax()
+                        || clientRequests.get() >= memory.bytesMax() / 2;
+        clientRequests.addAndGet(more);
+        move(more);
+        if (full && more > 0 && bytes > SMALL_BYTES) {
+            memory.refused();
+            end(stream);
+            return false;
+        }
+        return true;
+    }
+
+    /** The member keeps nothing of the body so far. One with many messages is not a large one. */
+    void bodyIsRead(int stream) {
+        if (end(stream)) {
+            expectBody(stream);
+        }
+    }
+
+    /** Called when a request is complete or has been abandoned. Returns whether it was known. */
+    boolean end(int stream) {
+        UnfinishedMessage request = requests.remove(stream);
+        if (request != null) {
+            clientRequests.addAndGet(-request.memoryBytes());
+            move(-request.memoryBytes());
+        }
+        return request != null;
+    }
+
+    /** Counts a response. That is no progress of the client. */
+    void hold(long bytes) {
+        if (held.bytes() == 0) {
+            progressed();
+        }
+        if (!closed) {
+            held.resize(held.bytes() + bytes);
+        }
+    }
+
+    /** The client has sent bytes, or taken them if negative. */
+    void move(long bytes) {
+        hold(bytes);
+        moved += Math.abs(bytes);
+        if (moved >= PROGRESS_BYTES) {
+            progressed();
+        }
+    }
+
+    private void progressed() {
+        moved = 0;
+        progressNanos = nanoTime.getAsLong();
+    }
+
+    /** The released memory is reported only after the connection has closed. */
+    private void close() {
+        closed = true;
+        requests.values().forEach(request -> clientRequests.addAndGet(-request.memoryBytes()));
+        requests.clear();
+        memory.remove(this);
+        held.close();
+    }
+
+    @Override
+    public long heldBytes() {
+        return held.bytes();
+    }
+
+    @Override
+    public long progressNanos() {
+        return progressNanos;
+    }
+
+    /** Closes the socket directly, because the HTTP/2 handler would wait for open streams. */
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // nothing can be done if it fails
+    public void drop() {
+        channel.eventLoop().execute(() -> channel.unsafe().close(channel.voidPromise()));
+    }
+}

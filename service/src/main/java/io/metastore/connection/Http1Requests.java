@@ -1,0 +1,171 @@
+package io.metastore.connection;
+
+import static io.metastore.connection.ConnectionAccount.NO_STREAM;
+
+import io.metastore.api.EtcdError;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpStatusClass;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.util.ReferenceCountUtil;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Counts the memory of incomplete requests on an HTTP/1.1 connection. Rejects a large request if
+ * there is not enough memory for it. Event loop.
+ */
+final class Http1Requests extends ChannelDuplexHandler {
+    /** A client that sends more after its response must be broken or hostile. */
+    static final long UNWANTED_BYTES_MAX = 16 << 20;
+
+    /** Counts the bytes that wait to be sent. */
+    static final class CountedWrites extends ChannelOutboundHandlerAdapter {
+        private final ConnectionAccount account;
+
+        CountedWrites(ConnectionAccount account) {
+            this.account = account;
+        }
+
+        @Override
+        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+            long size = message instanceof ByteBuf bytes ? bytes.readableBytes() : 0;
+            account.hold(size);
+            var unused =
+                    context.write(
+                            message, promise.unvoid().addListener(sent -> account.move(-size)));
+        }
+    }
+
+    private final ConnectionAccount account;
+    private long unwantedBytes;
+
+    /**
+     * Requests without a response so far, including the one that arrived before this handler was
+     * installed.
+     */
+    private int unanswered = 1;
+
+    private boolean refused;
+
+    /** Whether a part of the current response has been written, but not its end. */
+    private boolean answering;
+
+    private boolean closing;
+
+    Http1Requests(ConnectionAccount account) {
+        this.account = account;
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        if (refused) {
+            ReferenceCountUtil.release(message);
+            return;
+        }
+        if (message instanceof HttpRequest) {
+            unanswered++;
+        }
+        if (isIdle() && message instanceof HttpContent content) {
+            drop(context, content);
+            return;
+        }
+        if (message instanceof LastHttpContent) {
+            account.end(NO_STREAM);
+        } else if (message instanceof HttpContent part
+                && !account.receive(NO_STREAM, part.content())) {
+            ReferenceCountUtil.release(message);
+            refuse(context);
+            return;
+        }
+        context.fireChannelRead(message);
+    }
+
+    /**
+     * Drops the rest of a request that already has its response, which is usually an error. Many
+     * clients read a response only when they have sent the whole body, so the connection stays
+     * open.
+     */
+    private void drop(ChannelHandlerContext context, HttpContent content) {
+        account.end(NO_STREAM);
+        unwantedBytes += content.content().readableBytes();
+        content.release();
+        if (content instanceof LastHttpContent) {
+            unwantedBytes = 0;
+            context.fireChannelRead(LastHttpContent.EMPTY_LAST_CONTENT);
+        } else if (unwantedBytes > UNWANTED_BYTES_MAX) {
+            var unused = context.close();
+        }
+    }
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // the promise tells the writer
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        if (message instanceof HttpResponse response) {
+            if (response.status().codeClass() == HttpStatusClass.INFORMATIONAL) {
+                context.write(message, promise);
+                return;
+            }
+            unanswered--;
+            answering = true;
+            if (closing && unanswered == 0) {
+                response.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
+            }
+        }
+        answering &= !(message instanceof LastHttpContent);
+        if (closing && isIdle()) {
+            context.write(message, promise.unvoid()).addListener(ChannelFutureListener.CLOSE);
+        } else {
+            context.write(message, promise);
+        }
+    }
+
+    /** Closes the connection after the last response. Returns whether that has been sent. */
+    boolean closeWhenAnswered() {
+        closing = true;
+        return isIdle();
+    }
+
+    private boolean isIdle() {
+        return unanswered == 0 && !answering;
+    }
+
+    /**
+     * Sends the gateway's error and closes the connection, because the client is still sending the
+     * body.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // the client may be gone
+    private void refuse(ChannelHandlerContext context) {
+        refused = true;
+        if (unanswered != 1) {
+            // The client would mistake it for the response to an earlier request.
+            context.close();
+            return;
+        }
+        EtcdError error = EtcdError.TOO_MANY_REQUESTS;
+        String text =
+                "{\"code\":%d,\"message\":\"%s\"}".formatted(error.code().value(), error.message());
+        var response =
+                new DefaultFullHttpResponse(
+                        HttpVersion.HTTP_1_1,
+                        HttpResponseStatus.INTERNAL_SERVER_ERROR,
+                        Unpooled.copiedBuffer(text, StandardCharsets.UTF_8));
+        response.headers()
+                .set(HttpHeaderNames.CONTENT_TYPE, "application/json")
+                .set(HttpHeaderNames.CONTENT_LENGTH, text.length())
+                .set(HttpHeaderNames.CONNECTION, "close");
+        context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+    }
+}

@@ -1,0 +1,153 @@
+package io.metastore.connection;
+
+import io.metastore.api.EtcdError;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
+import java.util.Map;
+
+/**
+ * Sees the requests of an HTTP/2 connection before the transport does. Counts the open calls and
+ * the memory of incomplete messages, and rejects a call if there are too many or there is not
+ * enough. Tells the guard which bytes belong to requests. Event loop.
+ */
+final class Http2Calls extends Http2FrameListenerDecorator {
+    /** A connection may always have this many, so a client with many does not keep out others. */
+    static final int ALWAYS_ALLOWED = 10;
+
+    private static final int FRAME_HEADER_BYTES = 9;
+
+    /** Takes less than this in a frame beside its name and value. */
+    private static final int HEADER_FIELD_BYTES = 4;
+
+    /** A call without a response costs the server as much as several frames. */
+    private static final int ABANDONED_CALL_BYTES = 80;
+
+    private final Http2ConnectionHandler http2;
+    private final ClientConnections clients;
+    private final ConnectionAccount account;
+    private final Http2Guard guard;
+
+    /** What the headers of a call have been allowed. */
+    private final Http2Connection.PropertyKey headerBytes;
+
+    private Http2Calls(
+            Http2ConnectionHandler http2,
+            ClientConnections clients,
+            ConnectionAccount account,
+            Http2Guard guard) {
+        super(http2.decoder().frameListener());
+        this.http2 = http2;
+        this.clients = clients;
+        this.account = account;
+        this.guard = guard;
+        this.headerBytes = http2.connection().newKey();
+    }
+
+    static void on(
+            Http2ConnectionHandler http2,
+            ClientConnections clients,
+            ConnectionAccount account,
+            Http2Guard guard) {
+        clients.calls.addAndGet(http2.connection().numActiveStreams());
+        var streams =
+                new Http2ConnectionAdapter() {
+                    @Override
+                    public void onStreamActive(Http2Stream stream) {
+                        clients.calls.incrementAndGet();
+                    }
+
+                    @Override
+                    public void onStreamClosed(Http2Stream stream) {
+                        clients.calls.decrementAndGet();
+                        account.end(stream.id());
+                    }
+                };
+        http2.connection().addListener(streams);
+        http2.decoder().frameListener(new Http2Calls(http2, clients, account, guard));
+    }
+
+    /** Netty's decoder passes all headers to this method, also those without a priority. */
+    @Override
+    public void onHeadersRead(
+            ChannelHandlerContext context,
+            int id,
+            Http2Headers headers,
+            int dependency,
+            short weight,
+            boolean exclusive,
+            int padding,
+            boolean last)
+            throws Http2Exception {
+        // The size without compression is the most that the headers can have taken.
+        int bytes = FRAME_HEADER_BYTES;
+        for (Map.Entry<CharSequence, CharSequence> header : headers) {
+            bytes += header.getKey().length() + header.getValue().length() + HEADER_FIELD_BYTES;
+        }
+        guard.allow(bytes);
+        http2.connection().stream(id).setProperty(headerBytes, bytes);
+        // Only the headers at the beginning of a call have a method.
+        if (clients.openCalls() > clients.limits().openCallsMax()
+                && http2.connection().numActiveStreams() > ALWAYS_ALLOWED
+                && headers.method() != null) {
+            clients.refused(ClientLimit.OPEN_CALLS, context.channel());
+            reject(context, id);
+        } else {
+            super.onHeadersRead(context, id, headers, dependency, weight, exclusive, padding, last);
+        }
+    }
+
+    @Override
+    public int onDataRead(
+            ChannelHandlerContext context, int id, ByteBuf data, int padding, boolean last)
+            throws Http2Exception {
+        if (last || data.isReadable()) {
+            guard.allow(FRAME_HEADER_BYTES);
+        }
+        if (last) {
+            account.end(id);
+        } else if (!account.receive(id, data)) {
+            reject(context, id);
+            return data.readableBytes() + padding;
+        }
+        return super.onDataRead(context, id, data, padding, last);
+    }
+
+    @Override
+    public void onRstStreamRead(ChannelHandlerContext context, int id, long code)
+            throws Http2Exception {
+        Http2Stream stream = http2.connection().stream(id);
+        if (stream != null && !stream.isHeadersSent()) {
+            Integer headers = stream.getProperty(headerBytes);
+            guard.allow(-ABANDONED_CALL_BYTES - (headers == null ? 0 : headers));
+        }
+        super.onRstStreamRead(context, id, code);
+    }
+
+    /** Ends a call with the error that etcd returns under overload. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the client may be gone
+    private void reject(ChannelHandlerContext context, int id) {
+        Http2Stream stream = http2.connection().stream(id);
+        Http2Headers headers = new DefaultHttp2Headers();
+        if (!stream.isHeadersSent()) {
+            headers.status("200").set("content-type", "application/grpc");
+        }
+        EtcdError error = EtcdError.TOO_MANY_REQUESTS;
+        headers.set("grpc-status", Integer.toString(error.code().value()));
+        headers.set("grpc-message", error.message());
+        http2.encoder().writeHeaders(context, id, headers, 0, true, context.newPromise());
+        http2.encoder()
+                .writeRstStream(context, id, Http2Error.NO_ERROR.code(), context.newPromise());
+        // The transport may not know this stream, and fails if it is open when a write fails.
+        stream.close();
+        context.flush();
+    }
+}

@@ -1,0 +1,50 @@
+package io.metastore.connection;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import java.util.EnumSet;
+import java.util.Set;
+
+/**
+ * Decides whether an HTTP/2 connection reads: only while there is no reason to pause. On HTTP/1.1,
+ * Vert.x alone decides. Event loop.
+ */
+final class ReadGate extends ChannelOutboundHandlerAdapter {
+    enum Reason {
+        /** The client has sent too much that belongs to no request. */
+        OVERHEAD,
+        /** The client has many calls open and does not read their responses. */
+        UNREAD_RESPONSES
+    }
+
+    private final Channel channel;
+    private final Set<Reason> reasons = EnumSet.noneOf(Reason.class);
+
+    ReadGate(Channel channel) {
+        this.channel = channel;
+    }
+
+    boolean pausesFor(Reason reason) {
+        return reasons.contains(reason);
+    }
+
+    void pause(Reason reason) {
+        reasons.add(reason);
+        channel.config().setAutoRead(false);
+    }
+
+    void resume(Reason reason) {
+        if (reasons.remove(reason) && reasons.isEmpty()) {
+            channel.config().setAutoRead(true);
+        }
+    }
+
+    /** The handlers of TLS and HTTP/2 ask for more by themselves when the channel does not. */
+    @Override
+    public void read(ChannelHandlerContext context) {
+        if (reasons.isEmpty()) {
+            context.read();
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.metastore.message;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.impl.ContextInternal;
+import io.vertx.core.net.impl.ConnectionBase;
+
+/** The only class that knows Vert.x's internal types, which change with its major versions. */
+public final class VertxInternals {
+    private VertxInternals() {}
+
+    public static Channel channel(HttpServerRequest request) {
+        return transport(request).channel();
+    }
+
+    /** Where Vert.x's own handler stands in the pipeline. */
+    public static ChannelHandlerContext transport(HttpServerRequest request) {
+        return ((ConnectionBase) request.connection()).channelHandlerContext();
+    }
+
+    /** The context of the request's connection. Any thread. */
+    public static Context context(HttpServerRequest request) {
+        return ((ConnectionBase) request.connection()).getContext();
+    }
+
+    /** The event loop that calls this. It is the same object for all its requests. */
+    public static EventLoop eventLoop() {
+        if (Vertx.currentContext() instanceof ContextInternal context) {
+            return context.nettyEventLoop();
+        }
+        throw new IllegalStateException("not on an event loop: " + Thread.currentThread());
+    }
+}
