@@ -23,7 +23,6 @@ final class Levels {
                     CONSENSUS + ".core.Replicator",
                     CONSENSUS + ".core.ReplicatorGroupImpl",
                     CONSENSUS + ".core.ReadOnlyServiceImpl",
-                    CONSENSUS + ".storage.snapshot.remote",
                     CONSENSUS + ".util.ThreadId");
 
     /**

@@ -1,6 +1,7 @@
 package io.metastore.raft;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -75,9 +76,14 @@ public interface Consensus extends AutoCloseable {
 
     /**
      * Takes a snapshot now and truncates the log behind it. Ignored while one is being taken, and
-     * for some time while another member is loading the last one.
+     * delayed while another member catches up from the last one.
      */
     void snapshot();
+
+    /** The snapshots that this member is sending or receiving. */
+    default List<SnapshotTransfer> transfers() {
+        return List.of();
+    }
 
     /** What this member knows at this moment. Cheap. */
     ConsensusStatus status();

@@ -8,6 +8,18 @@ public interface ConsensusObserver {
     /** Entries have been written to the log and synced. */
     default void logWritten(long nanos, long bytes) {}
 
+    /** The transfer of a snapshot has begun or come further. */
+    default void snapshotProgressed(SnapshotTransfer transfer) {}
+
+    /** An attempt to transfer a snapshot has ended. */
+    default void snapshotEnded(SnapshotTransfer transfer, boolean complete) {}
+
+    /** The log has grown by this much since a snapshot was due, for members that catch up. */
+    default void logKept(long bytes) {}
+
+    /** The log is not kept any longer for a member that has not caught up. */
+    default void logGivenUp() {}
+
     /** A message was sent to a member; 0 when the receiver is no member. */
     default void sent(long memberId, long bytes) {}
 

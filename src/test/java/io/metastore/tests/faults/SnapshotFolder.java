@@ -29,9 +29,10 @@ public final class SnapshotFolder {
 
     /** Whether the member has started to receive a snapshot since then. */
     boolean isBeingInstalled(Instant since) {
-        try {
-            return !Files.getLastModifiedTime(folder.resolve("temp")).toInstant().isBefore(since);
-        } catch (NoSuchFileException e) {
+        try (Stream<Path> all = Files.walk(folder.resolve("temp"))) {
+            return all.anyMatch(path -> path.toFile().lastModified() >= since.toEpochMilli());
+        } catch (NoSuchFileException | UncheckedIOException e) {
+            // The files are renamed while they grow.
             return false;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -81,7 +81,7 @@ final class SnapshotInstallIT {
     }
 
     @Test
-    void a_member_killed_half_way_through_a_snapshot_starts_over_and_ends_up_equal() {
+    void a_member_killed_half_way_through_a_snapshot_continues_and_ends_up_equal() {
         Cluster cluster = withMemberAway(2);
         Member away = cluster.member(2);
         SnapshotFolder folder = new SnapshotFolder(away);

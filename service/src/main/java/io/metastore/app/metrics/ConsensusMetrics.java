@@ -2,6 +2,7 @@ package io.metastore.app.metrics;
 
 import io.metastore.events.SlowWork;
 import io.metastore.raft.ConsensusObserver;
+import io.metastore.raft.SnapshotTransfer;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,6 +36,10 @@ public final class ConsensusMetrics implements ConsensusObserver {
     private final LongAdder droppedConnections = new LongAdder();
     private final LongAdder rejectedConnections = new LongAdder();
 
+    private final LongAdder logsGivenUp = new LongAdder();
+    private final SnapshotTransferMetrics sentSnapshots;
+    private final SnapshotTransferMetrics receivedSnapshots;
+    private volatile long keptLogBytes;
     // As many as the cluster has had members since the start.
     private final Map<Long, Traffic> traffic = new ConcurrentHashMap<>();
 
@@ -58,6 +63,16 @@ public final class ConsensusMetrics implements ConsensusObserver {
                 "metastore_peer_connections_rejected_total",
                 "Connections of members whose certificates are for other addresses.",
                 rejectedConnections::sum);
+        meters.gauge(
+                "metastore_snapshot_kept_log_bytes",
+                "Growth of the log since a snapshot was delayed for a member that catches up.",
+                () -> keptLogBytes);
+        meters.counter(
+                "metastore_snapshot_kept_log_given_up_total",
+                "Times that the log could not be kept until a member had caught up.",
+                logsGivenUp::sum);
+        sentSnapshots = new SnapshotTransferMetrics(meters, "send");
+        receivedSnapshots = new SnapshotTransferMetrics(meters, "receive");
     }
 
     @Override
@@ -66,6 +81,26 @@ public final class ConsensusMetrics implements ConsensusObserver {
         histograms.walFsync().accept(nanos);
         slowDisk.took(nanos).ifPresent(line -> line.to(LOG));
         logBytes.add(bytes);
+    }
+
+    @Override
+    public void snapshotProgressed(SnapshotTransfer transfer) {
+        (transfer.sending() ? sentSnapshots : receivedSnapshots).progressed(transfer);
+    }
+
+    @Override
+    public void snapshotEnded(SnapshotTransfer transfer, boolean complete) {
+        (transfer.sending() ? sentSnapshots : receivedSnapshots).ended(transfer, complete);
+    }
+
+    @Override
+    public void logKept(long bytes) {
+        keptLogBytes = bytes;
+    }
+
+    @Override
+    public void logGivenUp() {
+        logsGivenUp.increment();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
 import io.metastore.raft.ProposalLostException;
 import io.metastore.raft.Role;
+import io.metastore.raft.SnapshotTransfer;
 import io.metastore.raft.StateMachine;
 import io.metastore.raft.jraft.network.PeerAccess;
 import io.metastore.raft.jraft.network.PeerCalls;
@@ -22,6 +23,7 @@ import io.metastore.raft.jraft.storage.DirectoryLock;
 import io.metastore.raft.jraft.storage.LibrarySettings;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -237,6 +239,12 @@ public final class JRaftConsensus implements Consensus {
         if (node != null) {
             node.snapshot();
         }
+    }
+
+    @Override
+    public List<SnapshotTransfer> transfers() {
+        RunningNode node = running;
+        return node == null ? List.of() : node.transfers();
     }
 
     @Override

@@ -14,7 +14,6 @@ final class JRaftOptions {
     private static final int APPLY_BATCH = 128;
     private static final int APPEND_BUFFER_BYTES_MAX = 1024 * 1024;
     private static final int BODY_BYTES_MAX = 1024 * 1024;
-    private static final int CHUNK_BYTES_MAX = 128 * 1024;
 
     /** With the size of a body, this limits the memory for a follower that does not keep up. */
     private static final int BODIES_IN_FLIGHT_MAX = 64;
@@ -35,6 +34,8 @@ final class JRaftOptions {
         // back to the snapshot before the newest one.
         options.setSnapshotIntervalSecs(0);
         options.setSnapshotLogIndexMargin(0);
+        // The receiver ends a transfer that stalls, and the transport one whose receiver is gone.
+        options.setRpcInstallSnapshotTimeout(Integer.MAX_VALUE);
         options.setLogUri(directory.log().toString());
         options.setRaftMetaUri(directory.voteFile().toString());
         options.setSnapshotUri(directory.snapshots().toString());
@@ -60,7 +61,6 @@ final class JRaftOptions {
         options.setMaxAppendBufferSize(APPEND_BUFFER_BYTES_MAX);
         options.setMaxBodySize(BODY_BYTES_MAX);
         options.setMaxReplicatorInflightMsgs(BODIES_IN_FLIGHT_MAX);
-        options.setMaxByteCountPerRpc(CHUNK_BYTES_MAX);
         // Candidates that start at the same moment split the vote, so their starts are spread out.
         options.setMaxElectionDelayMs(Math.max(1, config.electionTimeoutMillis() / 2));
         options.setElectionHeartbeatFactor(

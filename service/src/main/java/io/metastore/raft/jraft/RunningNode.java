@@ -14,6 +14,7 @@ import io.metastore.raft.ConsensusStatus;
 import io.metastore.raft.GroupChange;
 import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
+import io.metastore.raft.SnapshotTransfer;
 import io.metastore.raft.StateMachine;
 import io.metastore.raft.jraft.network.CallHandlers;
 import io.metastore.raft.jraft.network.LateHeartbeatDetector;
@@ -24,12 +25,22 @@ import io.metastore.raft.jraft.network.PeerMetrics;
 import io.metastore.raft.jraft.network.PeerNetwork;
 import io.metastore.raft.jraft.network.PeerOptions;
 import io.metastore.raft.jraft.network.RaftHandlers;
+import io.metastore.raft.jraft.network.SnapshotFileService;
+import io.metastore.raft.jraft.network.SnapshotSender;
+import io.metastore.raft.jraft.network.Transfers;
 import io.metastore.raft.jraft.storage.DataDirectory;
+import io.metastore.raft.jraft.storage.RaftSnapshotStorage;
 import io.metastore.raft.jraft.storage.StorageFactory;
 import io.metastore.raft.jraft.storage.VoteFile;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
+import org.jboss.logging.Logger;
 
 /**
  * The library's parts of one member between start and close. This class creates them, starts them
@@ -37,6 +48,9 @@ import java.util.concurrent.CompletionStage;
  */
 final class RunningNode implements AutoCloseable {
     private static final long STOP_AFTER_FAILED_START_MILLIS_MAX = 3000;
+    private static final Logger LOG = Logger.getLogger(RunningNode.class);
+    private static final Executor A_SECOND_LATER =
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
     private final PeerId self;
     private final PeerHandler handler;
@@ -48,9 +62,10 @@ final class RunningNode implements AutoCloseable {
     private final GroupChanges changes;
     private final PeerNetwork network;
     private final ReadIndexes readIndexes;
-    private final StorageFactory storage;
+    private final Transfers transfers;
     private final CommitIndexNotifier commitNotifier;
-    private final SnapshotDelay snapshotDelay = new SnapshotDelay(System::nanoTime);
+    private final SnapshotDelay snapshotDelay;
+    private final AtomicBoolean snapshotDue = new AtomicBoolean();
     private final boolean forceNewCluster;
     private final Runnable firstElection;
     private volatile boolean opened;
@@ -84,10 +99,19 @@ final class RunningNode implements AutoCloseable {
                         new PeerMetrics(observer, lateHeartbeats),
                         voteFile::getTerm);
         JRaftOptions.apply(config, directory, options);
-        this.storage = new StorageFactory(voteFile, observer);
+        this.transfers = new Transfers(observer, line -> line.to(LOG), System::nanoTime);
+        var logBytes = new LongAdder();
+        this.snapshotDelay =
+                new SnapshotDelay(
+                        System::nanoTime,
+                        logBytes::sum,
+                        directory.log().toFile()::getUsableSpace,
+                        observer);
+        options.replicators().onProgress(snapshotDelay::matched);
         this.commitNotifier = new CommitIndexNotifier(options.replicators()::sendHeartbeat);
         options.replicators().onMatch(commitNotifier::matched);
-        options.setServiceFactory(storage);
+        options.setServiceFactory(
+                new StorageFactory(voteFile, snapshotStorage(directory), observer, logBytes));
         options.setInitialConf(PeerIds.voters(config.voters()));
         options.setFsm(driver);
         this.firstElection =
@@ -104,6 +128,21 @@ final class RunningNode implements AutoCloseable {
                 .addTo(network.handlers());
         new CallHandlers(handler, readIndexes::nextForPeer, () -> node.isLeader(false))
                 .addTo(network.handlers());
+    }
+
+    private RaftSnapshotStorage snapshotStorage(DataDirectory directory) {
+        var files = new SnapshotFileService(PeerIds.idOf(self), transfers, snapshotDelay);
+        network.serve(files);
+        return new RaftSnapshotStorage(
+                directory.snapshots(),
+                options.getRaftOptions(),
+                files,
+                SnapshotSender.over(network.transport()),
+                transfers);
+    }
+
+    List<SnapshotTransfer> transfers() {
+        return transfers.running();
     }
 
     NodeImpl node() {
@@ -140,11 +179,20 @@ final class RunningNode implements AutoCloseable {
     }
 
     /**
-     * Takes a snapshot and truncates the log up to the previous one, unless a member is loading
-     * that one.
+     * Takes a snapshot and truncates the log up to the previous one, as soon as no member needs
+     * that part of the log.
      */
     void snapshot() {
-        if (!snapshotDelay.isDelayed(storage.isSnapshotBeingRead())) {
+        if (snapshotDue.compareAndSet(false, true)) {
+            snapshotUnlessDelayed();
+        }
+    }
+
+    private void snapshotUnlessDelayed() {
+        if (snapshotDelay.isDelayed(driver.leads() && node.isLeader(false))) {
+            A_SECOND_LATER.execute(this::snapshotUnlessDelayed);
+        } else {
+            snapshotDue.set(false);
             node.snapshot(done -> {});
         }
     }

@@ -8,6 +8,7 @@ import io.metastore.Eventually;
 import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.ProposalLostException;
 import io.metastore.raft.jraft.network.PeerCalls;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -248,6 +249,9 @@ class ThreeMembersTest {
 
             awaitEntries(slow, leader.machine().entries());
             assertThat(slow.machine().snapshotsLoaded()).isOne();
+            long applied = leader.consensus().status().appliedIndex();
+            Path delayed = leader.config().directory().resolve("snapshot/snapshot_" + applied);
+            Eventually.until("the delayed snapshot", () -> Files.exists(delayed));
             commitAndTruncate(leader, List.of(leader));
         }
     }

@@ -1,6 +1,5 @@
 package io.metastore.raft.jraft.network;
 
-import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
@@ -38,6 +37,7 @@ final class LibraryCallback implements AnswerReceiver<Message> {
         } else if (request instanceof AppendEntriesRequest entries) {
             callback.complete(answer, null);
             options.metrics().answered(member, entries);
+            options.replicators().responded(member, entries, (AppendEntriesResponse) answer);
             if (entries.getEntriesCount() > 0) {
                 options.replicators()
                         .entriesAnswered(
@@ -53,7 +53,7 @@ final class LibraryCallback implements AnswerReceiver<Message> {
         if (failure.kind() == RequestFailure.Kind.REJECTED && failure.code() > 0) {
             ErrorResponse error =
                     ErrorResponse.newBuilder()
-                            .setErrorCode(harmless(failure.code()))
+                            .setErrorCode(failure.code())
                             .setErrorMsg(failure.getMessage())
                             .build();
             onLibraryThread(() -> callback.complete(error, null));
@@ -61,14 +61,6 @@ final class LibraryCallback implements AnswerReceiver<Message> {
             options.metrics().failed(member);
             fail(failure.getMessage());
         }
-    }
-
-    /**
-     * The library would stop this member when another one cannot read a file of its snapshot, as if
-     * the disk here had failed.
-     */
-    private static int harmless(int code) {
-        return code == RaftError.EIO.getNumber() ? RaftError.EINTERNAL.getNumber() : code;
     }
 
     private void fail(String reason) {

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
 public final class PeerNetwork implements AutoCloseable {
     private static final int THREADS = 4;
     private static final int SLOW_THREADS = 16;
+    private static final int FILE_THREADS = 2;
     private static final int QUEUE_MAX = 4096;
     private static final long WRITE_AGAIN_SECONDS = 5;
 
@@ -40,6 +41,8 @@ public final class PeerNetwork implements AutoCloseable {
     private final BoundedExecutor threads = new BoundedExecutor("raft-peer", THREADS, QUEUE_MAX);
     private final BoundedExecutor slowThreads =
             new BoundedExecutor("raft-peer-slow", SLOW_THREADS, QUEUE_MAX);
+    private final BoundedExecutor fileThreads =
+            new BoundedExecutor("raft-snapshot-sender", FILE_THREADS, QUEUE_MAX);
     private final RequestHandlers handlers = new RequestHandlers();
     private final PeerTransport transport;
     private final PeerListener listener;
@@ -152,6 +155,14 @@ public final class PeerNetwork implements AutoCloseable {
         return handlers;
     }
 
+    /** Lets members fetch snapshots. Votes and reads do not wait for the disk because of that. */
+    public void serve(SnapshotFileService files) {
+        handlers.on(
+                PeerRequests.GET_FILE,
+                (sender, request, response) ->
+                        fileThreads.execute(() -> files.read(sender, request, response)));
+    }
+
     /** For requests that may block for a moment, such as votes. */
     public BoundedExecutor threads() {
         return threads;
@@ -202,5 +213,6 @@ public final class PeerNetwork implements AutoCloseable {
         transport.close();
         threads.close();
         slowThreads.close();
+        fileThreads.close();
     }
 }

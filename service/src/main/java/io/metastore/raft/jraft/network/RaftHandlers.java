@@ -4,8 +4,8 @@ import static io.metastore.peer.RequestFailure.NOT_HANDLED;
 
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
-import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
@@ -81,9 +81,6 @@ public final class RaftHandlers {
                         later(answer, done -> readIndex(request, done));
                     }
                 });
-        handlers.on(
-                PeerRequests.GET_FILE,
-                (sender, request, answer) -> later(answer, done -> file(request, done)));
     }
 
     private boolean isValid(long sender, String claimed, long requestTerm, Answer answer) {
@@ -115,8 +112,19 @@ public final class RaftHandlers {
         if (!request.getUri().startsWith(SnapshotFileService.uriPrefix(sender))) {
             answer.fail(NOT_HANDLED, "the snapshot is not one of the sender");
         } else if (isValid(sender, request.getServerId(), request.getTerm(), answer)) {
-            slowThreads.execute(
-                    () -> handle(answer, done -> node.handleInstallSnapshot(request, done)));
+            slowThreads.execute(() -> install(request, answer));
+        }
+    }
+
+    /**
+     * The leader waits for the response without a time limit, so there must be one. The library
+     * throws when a request is repeated while it loads the snapshot.
+     */
+    private void install(InstallSnapshotRequest request, Answer answer) {
+        try {
+            handle(answer, done -> node.handleInstallSnapshot(request, done));
+        } catch (RuntimeException e) {
+            answer.fail(RaftError.EBUSY.getNumber(), "cannot install a snapshot now: " + e);
         }
     }
 
@@ -134,10 +142,6 @@ public final class RaftHandlers {
                     }
                 });
         return null;
-    }
-
-    private static Message file(GetFileRequest request, RpcRequestClosure done) {
-        return SnapshotFileService.read(request, done);
     }
 
     private void later(Answer answer, Function<RpcRequestClosure, @Nullable Message> handler) {

@@ -18,6 +18,18 @@ public final class Replicators {
     private volatile @Nullable ReplicatorGroup group;
     private volatile ObjLongConsumer<PeerId> matchListener = (follower, index) -> {};
 
+    private volatile ProgressListener progressListener = (member, index, committed) -> {};
+
+    /** Hears of each successful response to entries or a heartbeat. */
+    @FunctionalInterface
+    public interface ProgressListener {
+        /**
+         * @param index the member has all entries up to this one
+         * @param committedIndex that of the leader when it sent the request
+         */
+        void matched(long memberId, long index, long committedIndex);
+    }
+
     /** Called by {@link PeerClient}, to which the library passes its replicators. */
     void use(ReplicatorGroup group) {
         this.group = group;
@@ -29,6 +41,17 @@ public final class Replicators {
      */
     public void onMatch(ObjLongConsumer<PeerId> listener) {
         matchListener = listener;
+    }
+
+    public void onProgress(ProgressListener listener) {
+        progressListener = listener;
+    }
+
+    void responded(long memberId, AppendEntriesRequest request, AppendEntriesResponse response) {
+        if (response.getSuccess()) {
+            long index = request.getPrevLogIndex() + request.getEntriesCount();
+            progressListener.matched(memberId, index, request.getCommittedIndex());
+        }
     }
 
     /** Called when the library has processed an answer to entries. */

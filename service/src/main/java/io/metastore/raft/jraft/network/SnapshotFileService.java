@@ -1,33 +1,168 @@
 package io.metastore.raft.jraft.network;
 
 import com.alipay.sofa.jraft.error.RaftError;
-import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
-import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
-import com.alipay.sofa.jraft.storage.FileService;
+import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileResponse;
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
-import com.google.protobuf.Message;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.metastore.peer.RequestHandler.Answer;
+import io.metastore.raft.SnapshotTransfer;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the files of a snapshot. When a leader starts a transfer again, it no longer knows the
- * first one, but the member continues with it. The member would try each remaining file for two
- * seconds, which takes minutes with hundreds of files. It does not retry a canceled transfer, so a
- * request for an unknown transfer is answered with "canceled".
+ * Serves the files of the snapshots that this leader has offered, in any order and from any offset.
+ * A request for an offer that has ended is rejected as "canceled", because the library's receiver
+ * would try each remaining file for two seconds after any other error. Any thread.
  */
 public final class SnapshotFileService {
-    private SnapshotFileService() {}
+    static final int PART_BYTES_MAX = 1 << 20;
 
-    static Message read(GetFileRequest request, RpcRequestClosure done) {
-        Message answer = FileService.getInstance().handleGetFile(request, done);
-        if (answer instanceof ErrorResponse error
-                && error.getErrorCode() == RaftError.ENOENT.getNumber()) {
-            return error.toBuilder().setErrorCode(RaftError.ECANCELED.getNumber()).build();
-        }
-        return answer;
+    /** Hears which members fetch a snapshot. An offer that nobody fetches does not count. */
+    public interface Listener {
+        void began(long memberId, long snapshotBytes);
+
+        /** The member has loaded the snapshot, or the attempt has failed. */
+        void ended(long memberId);
+    }
+
+    private final long selfId;
+    private final Transfers transfers;
+    private final Listener listener;
+    private final Map<Long, Offer> offers = new ConcurrentHashMap<>();
+
+    /** Begins at random, so that a request from before a restart finds no other snapshot. */
+    private final AtomicLong lastId =
+            new AtomicLong(ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2));
+
+    public SnapshotFileService(long selfId, Transfers transfers, Listener listener) {
+        this.selfId = selfId;
+        this.transfers = transfers;
+        this.listener = listener;
     }
 
     /** How the addresses of all files of a member begin. */
     public static String uriPrefix(long memberId) {
         return Snapshot.REMOTE_SNAPSHOT_URI_SCHEME + PeerIds.peerId(memberId).getEndpoint() + "/";
+    }
+
+    /**
+     * @param newest whether the log still continues this snapshot; if not, it is of no use
+     */
+    public Offer offer(SnapshotReader snapshot, BooleanSupplier newest) {
+        var offer = new Offer(lastId.incrementAndGet(), snapshot, newest);
+        offers.put(offer.id, offer);
+        return offer;
+    }
+
+    /** Reads from the disk. */
+    public void read(long memberId, GetFileRequest request, Answer response) {
+        Offer offer = offers.get(request.getReaderId());
+        if (offer == null || !offer.newest.getAsBoolean()) {
+            response.fail(RaftError.ECANCELED.getNumber(), "the snapshot is not offered any more");
+            return;
+        }
+        try {
+            response.send(offer.read(memberId, request));
+        } catch (IOException e) {
+            response.fail(RaftError.EINTERNAL.getNumber(), "cannot read the snapshot: " + e);
+        }
+    }
+
+    private static GetFileResponse part(ByteString data, boolean last) {
+        return GetFileResponse.newBuilder()
+                .setData(data)
+                .setReadSize(data.size())
+                .setEof(last)
+                .build();
+    }
+
+    /** A snapshot that one member may fetch. */
+    public final class Offer {
+        private final long id;
+        private final SnapshotReader snapshot;
+        private final BooleanSupplier newest;
+
+        /** How far each file has been sent. A member that resumes has all that it skips. */
+        private final Map<String, Long> sentBytes = new HashMap<>();
+
+        private Transfers.@Nullable Progress progress;
+        private long receiverId;
+
+        private Offer(long id, SnapshotReader snapshot, BooleanSupplier newest) {
+            this.id = id;
+            this.snapshot = snapshot;
+            this.newest = newest;
+        }
+
+        public String uri() {
+            return uriPrefix(selfId) + id;
+        }
+
+        private GetFileResponse read(long memberId, GetFileRequest request) throws IOException {
+            String name = request.getFilename();
+            if (name.equals(SnapshotListing.NAME)) {
+                SnapshotListing listing = SnapshotListing.of(snapshot);
+                begin(memberId, listing.bytes());
+                return part(listing.encode(), true);
+            }
+            long offset = request.getOffset();
+            if (snapshot.getFileMeta(name) == null || offset < 0 || request.getCount() <= 0) {
+                throw new IOException("it has no such part");
+            }
+            try (var file = new RandomAccessFile(Path.of(snapshot.getPath(), name).toFile(), "r")) {
+                long left = Math.max(0, file.length() - offset);
+                var data =
+                        new byte
+                                [(int)
+                                        Math.min(
+                                                left,
+                                                Math.min(request.getCount(), PART_BYTES_MAX))];
+                file.seek(offset);
+                file.readFully(data);
+                sent(name, Math.min(file.length(), offset + data.length));
+                return part(UnsafeByteOperations.unsafeWrap(data), data.length == left);
+            }
+        }
+
+        private synchronized void begin(long memberId, long bytes) {
+            if (progress == null && offers.containsKey(id)) {
+                receiverId = memberId;
+                progress = transfers.begin(new SnapshotTransfer(memberId, true, 0, bytes));
+                listener.began(memberId, bytes);
+            }
+        }
+
+        private synchronized void sent(String name, long end) {
+            long before = sentBytes.getOrDefault(name, 0L);
+            if (progress != null && end > before) {
+                sentBytes.put(name, end);
+                progress.add(end - before);
+            }
+        }
+
+        public synchronized void withdraw() {
+            if (offers.remove(id) == null || progress == null) {
+                return;
+            }
+            if (progress.isComplete()) {
+                progress.completed();
+            } else if (newest.getAsBoolean()) {
+                progress.interrupted("it continues when the member asks again");
+            } else {
+                progress.interrupted("there is a newer one");
+            }
+            listener.ended(receiverId);
+        }
     }
 }

@@ -1,44 +1,104 @@
 package io.metastore.raft.jraft.storage;
 
 import com.alipay.sofa.jraft.option.RaftOptions;
-import com.alipay.sofa.jraft.storage.SnapshotThrottle;
+import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
-import com.alipay.sofa.jraft.util.Endpoint;
+import io.metastore.disk.DirectoryTree;
+import io.metastore.raft.jraft.network.SnapshotFileService;
+import io.metastore.raft.jraft.network.SnapshotListing;
+import io.metastore.raft.jraft.network.SnapshotSender;
+import io.metastore.raft.jraft.network.Transfers;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The library's storage of Raft snapshots, which also knows whether a snapshot is being read. A
- * leader reads the newest one until a member has fetched and loaded it. Any thread.
+ * The library's storage of Raft snapshots, which sends them with {@link SnapshotFileService} and
+ * receives them with {@link SnapshotDownload}. The library does not write a snapshot of its own
+ * while it receives one, and empties the temporary directory before it does. Any thread.
  */
-final class RaftSnapshotStorage extends LocalSnapshotStorage {
+public final class RaftSnapshotStorage extends LocalSnapshotStorage {
+    private static final Logger LOG = Logger.getLogger(RaftSnapshotStorage.class);
+
+    private final Path temporary;
     private final RaftOptions options;
-    private final AtomicInteger readers = new AtomicInteger();
-    private volatile @Nullable SnapshotThrottle throttle;
-    private volatile @Nullable Endpoint self;
+    private final SnapshotFileService files;
+    private final SnapshotSender sender;
+    private final Transfers transfers;
 
-    RaftSnapshotStorage(String path, @Nullable String temporaryPath, RaftOptions options) {
-        super(path, temporaryPath, options);
+    public RaftSnapshotStorage(
+            Path directory,
+            RaftOptions options,
+            SnapshotFileService files,
+            SnapshotSender sender,
+            Transfers transfers) {
+        super(directory.toString(), "", options);
+        this.temporary = directory.resolve("temp");
         this.options = options;
-    }
-
-    boolean isBeingRead() {
-        return readers.get() > 0;
-    }
-
-    @Override
-    public void setSnapshotThrottle(SnapshotThrottle throttle) {
-        super.setSnapshotThrottle(throttle);
-        this.throttle = throttle;
+        this.files = files;
+        this.sender = sender;
+        this.transfers = transfers;
     }
 
     @Override
-    public void setServerAddr(Endpoint self) {
-        super.setServerAddr(self);
-        this.self = self;
+    public boolean init(@Nullable Void nothing) {
+        // Otherwise, the library removes the whole temporary directory.
+        setFilterBeforeCopyRemote();
+        try {
+            PartialSnapshot.tidy(temporary);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot empty " + temporary, e);
+        }
+        return super.init(nothing);
+    }
+
+    @Override
+    public @Nullable SnapshotCopier startToCopyFrom(
+            String uri, @Nullable SnapshotCopierOptions unused) {
+        try {
+            var download =
+                    new SnapshotDownload(
+                            uri, this, sender, transfers, SnapshotDownload.Times.DEFAULT);
+            download.start();
+            return download;
+        } catch (NumberFormatException e) {
+            // The library rejects the request.
+            return null;
+        }
+    }
+
+    Path temporary() {
+        return temporary;
+    }
+
+    /** Makes the files in the temporary directory the newest snapshot, and opens it. */
+    @Nullable SnapshotReader adoptTemporary(SnapshotListing listing) throws IOException {
+        SnapshotWriter writer = create(false);
+        if (writer == null) {
+            throw new IOException("cannot write to " + temporary);
+        }
+        listing.files().forEach(file -> writer.addFile(file.name()));
+        writer.saveMeta(listing.position());
+        writer.close();
+        if (getLastSnapshotIndex() != listing.position().getLastIncludedIndex()) {
+            throw new IOException("cannot complete " + temporary);
+        }
+        return open();
+    }
+
+    /** Returns the space, because a full disk may be why the snapshot could not be stored. */
+    void discardTemporary() {
+        try {
+            DirectoryTree.delete(temporary);
+        } catch (IOException | UncheckedIOException e) {
+            LOG.warnf("cannot remove %s: %s", temporary, e);
+        }
     }
 
     @Override
@@ -53,19 +113,33 @@ final class RaftSnapshotStorage extends LocalSnapshotStorage {
             opened.shutdown();
             return null;
         }
-        readers.incrementAndGet();
         return reader;
     }
 
     private final class Reader extends LocalSnapshotReader {
+        private volatile SnapshotFileService.@Nullable Offer offer;
+
         Reader(String path) {
-            super(RaftSnapshotStorage.this, throttle, self, options, path);
+            super(RaftSnapshotStorage.this, null, null, options, path);
+        }
+
+        /** The library calls this once. */
+        @Override
+        public String generateURIForCopy() {
+            SnapshotFileService.Offer made =
+                    files.offer(
+                            this, () -> load().getLastIncludedIndex() == getLastSnapshotIndex());
+            offer = made;
+            return made.uri();
         }
 
         @Override
         public void close() throws IOException {
+            SnapshotFileService.Offer made = offer;
+            if (made != null) {
+                made.withdraw();
+            }
             super.close();
-            readers.decrementAndGet();
         }
     }
 }

@@ -8,7 +8,7 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import io.metastore.raft.ConsensusObserver;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Creates the storage of a node: the library's own for log and snapshots, and {@link VoteFile} for
@@ -17,11 +17,26 @@ import org.jspecify.annotations.Nullable;
 public final class StorageFactory extends DefaultJRaftServiceFactory {
     private final VoteFile voteFile;
     private final ConsensusObserver observer;
-    private volatile @Nullable RaftSnapshotStorage snapshots;
+    private final SnapshotStorage snapshots;
 
-    public StorageFactory(VoteFile voteFile, ConsensusObserver observer) {
+    /**
+     * @param logBytes counts what is written to the log
+     */
+    public StorageFactory(
+            VoteFile voteFile,
+            SnapshotStorage snapshots,
+            ConsensusObserver observer,
+            LongAdder logBytes) {
         this.voteFile = voteFile;
-        this.observer = observer;
+        this.snapshots = snapshots;
+        this.observer =
+                new ConsensusObserver() {
+                    @Override
+                    public void logWritten(long nanos, long bytes) {
+                        logBytes.add(bytes);
+                        observer.logWritten(nanos, bytes);
+                    }
+                };
     }
 
     @Override
@@ -41,18 +56,6 @@ public final class StorageFactory extends DefaultJRaftServiceFactory {
 
     @Override
     public SnapshotStorage createSnapshotStorage(NodeOptions options) {
-        RaftSnapshotStorage created =
-                new RaftSnapshotStorage(
-                        options.getSnapshotUri(),
-                        options.getSnapshotTempUri(),
-                        options.getRaftOptions());
-        snapshots = created;
-        return created;
-    }
-
-    /** Whether a snapshot is being sent to a member. */
-    public boolean isSnapshotBeingRead() {
-        RaftSnapshotStorage created = snapshots;
-        return created != null && created.isBeingRead();
+        return snapshots;
     }
 }

@@ -8,7 +8,6 @@ import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
-import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
 import com.google.protobuf.Message;
 import io.metastore.peer.PeerAnswers;
 import io.metastore.peer.PeerIdentity;
@@ -30,12 +29,10 @@ import org.junit.jupiter.api.Test;
 
 final class LibraryCallbackTest {
     private static final Message ENTRIES;
-    private static final Message FILE;
 
     static {
         LibrarySettings.apply();
         ENTRIES = AppendEntriesRequest.newBuilder().buildPartial();
-        FILE = GetFileRequest.newBuilder().buildPartial();
     }
 
     private final List<Object> outcomes = new ArrayList<>();
@@ -103,19 +100,17 @@ final class LibraryCallbackTest {
         assertThat(outcomes).singleElement().isInstanceOf(RemotingException.class);
     }
 
-    /** The library stops a member at this code, as if the disk here had failed. */
     @Test
-    void a_read_error_of_another_member_is_no_read_error_here() {
-        callback(FILE).failed(PeerAnswers.rejected(RaftError.EIO.getNumber(), "bad block"));
+    void a_rejection_keeps_its_code_and_text() {
+        callback(ENTRIES).failed(PeerAnswers.rejected(RaftError.EBUSY.getNumber(), "busy"));
         libraryThread.remove().run();
         assertThat(outcomes)
                 .singleElement()
                 .isInstanceOfSatisfying(
                         ErrorResponse.class,
                         error -> {
-                            assertThat(error.getErrorCode())
-                                    .isEqualTo(RaftError.EINTERNAL.getNumber());
-                            assertThat(error.getErrorMsg()).isEqualTo("bad block");
+                            assertThat(error.getErrorCode()).isEqualTo(RaftError.EBUSY.getNumber());
+                            assertThat(error.getErrorMsg()).isEqualTo("busy");
                         });
     }
 }
