@@ -1,4 +1,4 @@
-/** Durations and names as users write them, for settings and for flags. */
+/** Durations, times and names as users write them, for settings and for flags. */
 @NullMarked
 package io.metastore.text;
 
