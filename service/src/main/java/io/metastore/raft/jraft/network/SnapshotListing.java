@@ -20,12 +20,12 @@ import java.util.regex.Pattern;
  * message with one more field for the size of each file. Programs that use the library's transfer
  * neither send nor store that field.
  */
-public record SnapshotListing(SnapshotMeta position, List<File> files) {
+record SnapshotListing(SnapshotMeta position, List<File> files) {
     /** A member asks for the listing as if it were a file of this name. */
-    public static final String NAME = Snapshot.JRAFT_SNAPSHOT_META_FILE;
+    static final String NAME = Snapshot.JRAFT_SNAPSHOT_META_FILE;
 
     /** The size of a file whose sender does not tell it. */
-    public static final long UNKNOWN = Long.MAX_VALUE;
+    static final long UNKNOWN = Long.MAX_VALUE;
 
     private static final int SIZE_FIELD = 100;
 
@@ -35,9 +35,9 @@ public record SnapshotListing(SnapshotMeta position, List<File> files) {
     /**
      * @param name the path within the snapshot
      */
-    public record File(String name, long bytes) {}
+    record File(String name, long bytes) {}
 
-    public SnapshotListing {
+    SnapshotListing {
         files = List.copyOf(files);
     }
 
@@ -49,7 +49,7 @@ public record SnapshotListing(SnapshotMeta position, List<File> files) {
         return new SnapshotListing(snapshot.load(), files);
     }
 
-    public static SnapshotListing decode(ByteString bytes) throws InvalidProtocolBufferException {
+    static SnapshotListing decode(ByteString bytes) throws InvalidProtocolBufferException {
         LocalSnapshotPbMeta message = LocalSnapshotPbMeta.parseFrom(bytes);
         if (!message.hasMeta()) {
             throw new InvalidProtocolBufferException("the snapshot has no position");
@@ -82,7 +82,7 @@ public record SnapshotListing(SnapshotMeta position, List<File> files) {
     }
 
     /** The size of all files; 0 if it is not known. */
-    public long bytes() {
+    long bytes() {
         return files.stream().anyMatch(file -> file.bytes() == UNKNOWN)
                 ? 0
                 : files.stream().mapToLong(File::bytes).sum();

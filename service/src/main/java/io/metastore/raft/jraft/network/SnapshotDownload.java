@@ -1,4 +1,4 @@
-package io.metastore.raft.jraft.storage;
+package io.metastore.raft.jraft.network;
 
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequests.GetFileRequest;
@@ -9,10 +9,6 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.metastore.raft.SnapshotTransfer;
-import io.metastore.raft.jraft.network.PeerIds;
-import io.metastore.raft.jraft.network.SnapshotListing;
-import io.metastore.raft.jraft.network.SnapshotSender;
-import io.metastore.raft.jraft.network.Transfers;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;

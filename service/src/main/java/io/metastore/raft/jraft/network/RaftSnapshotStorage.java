@@ -1,4 +1,4 @@
-package io.metastore.raft.jraft.storage;
+package io.metastore.raft.jraft.network;
 
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
@@ -8,10 +8,6 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import io.metastore.disk.DirectoryTree;
-import io.metastore.raft.jraft.network.SnapshotFileService;
-import io.metastore.raft.jraft.network.SnapshotListing;
-import io.metastore.raft.jraft.network.SnapshotSender;
-import io.metastore.raft.jraft.network.Transfers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
-package io.metastore.raft.jraft.storage;
+package io.metastore.raft.jraft.network;
 
-import static io.metastore.raft.jraft.storage.SnapshotDownload.PARTS_IN_FLIGHT;
-import static io.metastore.raft.jraft.storage.SnapshotDownload.PART_BYTES;
+import static io.metastore.raft.jraft.network.SnapshotDownload.PARTS_IN_FLIGHT;
+import static io.metastore.raft.jraft.network.SnapshotDownload.PART_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,11 +23,7 @@ import com.google.protobuf.MessageLite;
 import io.metastore.peer.RequestHandler.Answer;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.SnapshotTransfer;
-import io.metastore.raft.jraft.network.PeerIds;
-import io.metastore.raft.jraft.network.SnapshotFileService;
-import io.metastore.raft.jraft.network.SnapshotListing;
-import io.metastore.raft.jraft.network.SnapshotSender;
-import io.metastore.raft.jraft.network.Transfers;
+import io.metastore.raft.jraft.storage.LibrarySettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,7 @@
-package io.metastore.raft.jraft.storage;
+package io.metastore.raft.jraft.network;
 
 import com.google.protobuf.ByteString;
 import io.metastore.disk.DirectoryTree;
-import io.metastore.raft.jraft.network.SnapshotListing;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
