@@ -48,7 +48,8 @@ final class NodeSettingsMapping {
                         requestBytesMax,
                         timeoutMillis,
                         messageBytes(config),
-                        values.count("max-waiting-writes")),
+                        values.count("max-waiting-writes"),
+                        values.count("large-write-bytes")),
                 WatchLimits.defaults()
                         .with(
                                 values.whole("max-watchers"),

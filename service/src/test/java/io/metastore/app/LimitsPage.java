@@ -61,6 +61,7 @@ final class LimitsPage {
             Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|The request waits briefly, then `etcdserver: too many requests`. Unfinished requests of one client take half of it at most.
             Time without progress while others need the memory that a client holds|connection-stall-timeout|metastore_message_memory_dropped_connections_total|The connection is closed.
             Writes that wait for a place in the log|max-waiting-writes|etcd_server_proposals_pending|`etcdserver: too many requests` for clients that already have such writes
+            Bytes per second that one client can write in values of 256 KiB or more while others write|large-write-bytes|etcd_server_proposals_pending|The next of these writes waits for its time.
             Linearizable reads that wait until the member is up to date|max-waiting-reads|grpc_server_handled_total|`etcdserver: too many requests`
             Passwords from one client that wait to be checked|max-waiting-passwords|metastore_passwords_rejected_total|`etcdserver: too many requests`
             Requests for lists and searches that wait for a thread|max-waiting-searches|metastore_browse_rejected_total|`etcdserver: too many requests`

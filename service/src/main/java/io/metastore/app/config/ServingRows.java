@@ -50,7 +50,7 @@ final class ServingRows {
             max-waiting-connections-per-address|int 1 2147483647|1024|EFFECTIVE|Maximum number of new connections from one IP address that wait for the member, and of TLS handshakes that wait to begin.
             max-non-member-connections|int 1 2147483647|1000|EFFECTIVE|Maximum number of connections to the peer URLs from processes that are not members, or have not shown yet that they are.
             max-waiting-writes|int 1 2147483647|32768|EFFECTIVE|Maximum number of writes that wait for a place in the log, for all clients together.
-            large-write-bytes|int 1 2147483647|16777216|ACCEPTED|Large writes are not slowed down; clients take turns for the log.
+            large-write-bytes|int 1 2147483647|16777216|EFFECTIVE|Bytes that one client may write each second in values of 256 KiB or more while others write. One such value a second is always allowed.
             max-waiting-reads|int 1 2147483647|65536|EFFECTIVE|Maximum number of linearizable reads that wait until the member is up to date.
             max-waiting-passwords|int 1 2147483647|100|EFFECTIVE|Maximum number of passwords from one client that wait to be checked.
             max-waiting-searches|int 1 2147483647|256|EFFECTIVE|Maximum number of requests for lists and searches, such as those of the console, that wait for a thread.

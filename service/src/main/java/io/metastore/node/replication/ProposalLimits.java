@@ -9,6 +9,7 @@ package io.metastore.node.replication;
  * @param entriesInFlightMax entries sent but not yet applied; far below the retry window
  * @param queuedCommandsMax commands waiting for a place in an entry; further ones are rejected
  * @param queuedBytesMax size of those commands; further ones are rejected
+ * @param largeBytesPerSecond what one client may write in large commands while others write
  * @param timeoutMillis time after which a command fails with an unknown outcome
  */
 public record ProposalLimits(
@@ -18,6 +19,7 @@ public record ProposalLimits(
         int entriesInFlightMax,
         int queuedCommandsMax,
         long queuedBytesMax,
+        int largeBytesPerSecond,
         long timeoutMillis) {
     /** Distance between the oldest and the newest entry in flight: half the retry window. */
     static final int SEQUENCE_SPAN_MAX = 32;
@@ -35,7 +37,11 @@ public record ProposalLimits(
      * @param messageBytes memory for requests and responses; an eighth of it may wait here
      */
     public static ProposalLimits of(
-            int requestBytesMax, long timeoutMillis, long messageBytes, int queuedCommandsMax) {
+            int requestBytesMax,
+            long timeoutMillis,
+            long messageBytes,
+            int queuedCommandsMax,
+            int largeBytesPerSecond) {
         long queuedBytesMax = Math.max(2L * requestBytesMax, Math.min(64L << 20, messageBytes / 8));
         return new ProposalLimits(
                 requestBytesMax,
@@ -44,6 +50,7 @@ public record ProposalLimits(
                 4,
                 queuedCommandsMax,
                 queuedBytesMax,
+                largeBytesPerSecond,
                 timeoutMillis);
     }
 }

@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The commands that wait for a place in an entry. Clients take turns, so that one that sends much
@@ -15,8 +16,6 @@ final class ProposalQueue {
     /** A client's turn ends when it has filled so much of an entry. */
     static final int TURN_BYTES = 64 << 10;
 
-    private static final int LARGE_BYTES_MIN = 256 << 10;
-
     private final ProposalLimits limits;
 
     /**
@@ -25,11 +24,13 @@ final class ProposalQueue {
      */
     private final Map<String, Deque<PendingCommand>> clients = new LinkedHashMap<>();
 
+    private final LargeWrites largeWrites;
     private int size;
     private long bytes;
 
     ProposalQueue(ProposalLimits limits) {
         this.limits = limits;
+        this.largeWrites = new LargeWrites(limits.largeBytesPerSecond());
     }
 
     int size() {
@@ -51,6 +52,7 @@ final class ProposalQueue {
         if (full && clients.containsKey(command.client())) {
             return false;
         }
+        largeWrites.arrived(command.client(), command.startNanos());
         commandsOf(command).addLast(command);
         count(command, 1);
         return true;
@@ -73,30 +75,40 @@ final class ProposalQueue {
         }
     }
 
-    /** Removes the commands of the next entry. */
-    List<PendingCommand> takeEntry() {
+    /** Removes the commands of the next entry; none if all that wait are large and must wait. */
+    List<PendingCommand> takeEntry(long now) {
         List<PendingCommand> taken = new ArrayList<>();
         long left = limits.bytesPerEntryMax();
-        while (!clients.isEmpty()) {
-            String client = clients.keySet().iterator().next();
-            if (!taken.isEmpty() && !fits(clients.get(client), left, taken)) {
-                break;
-            }
+        String client = next(now);
+        while (client != null && (taken.isEmpty() || fits(clients.get(client), left, taken))) {
             Deque<PendingCommand> commands = clients.remove(client);
-            left -= takeTurn(commands, left, taken);
+            left -= takeTurn(commands, left, taken, now);
             if (!commands.isEmpty()) {
                 clients.put(client, commands);
             }
+            client = next(now);
         }
         return taken;
     }
 
+    /** The client whose turn it is. */
+    private @Nullable String next(long now) {
+        for (var client : clients.entrySet()) {
+            if (!largeWrites.mustWait(client.getValue().element(), now)) {
+                return client.getKey();
+            }
+        }
+        return null;
+    }
+
     /** Takes at least one command. Returns the size of those that it has taken. */
-    private long takeTurn(Deque<PendingCommand> commands, long left, List<PendingCommand> taken) {
+    private long takeTurn(
+            Deque<PendingCommand> commands, long left, List<PendingCommand> taken, long now) {
         long turn = 0;
         do {
             PendingCommand command = commands.removeFirst();
             count(command, -1);
+            largeWrites.taken(command, now);
             turn += command.sizeBytes();
             taken.add(command);
         } while (!commands.isEmpty() && turn < TURN_BYTES && fits(commands, left - turn, taken));
@@ -106,7 +118,7 @@ final class ProposalQueue {
     /** Large commands have entries of their own, so that no others wait until they are written. */
     private boolean fits(Deque<PendingCommand> commands, long left, List<PendingCommand> taken) {
         return taken.size() < limits.commandsPerEntryMax()
-                && commands.element().sizeBytes() <= Math.min(left, LARGE_BYTES_MIN - 1);
+                && commands.element().sizeBytes() <= Math.min(left, LargeWrites.BYTES_MIN - 1);
     }
 
     /** Moves the commands that arrived before {@code oldestNanos} to {@code expired}. */

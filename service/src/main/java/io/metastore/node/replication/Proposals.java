@@ -244,7 +244,8 @@ public final class Proposals {
             if (queue.isEmpty() || inFlight.isFull() || inFlight.isHeldUp()) {
                 return null;
             }
-            return inFlight.add(queue.takeEntry());
+            List<PendingCommand> commands = queue.takeEntry(nanoTime.getAsLong());
+            return commands.isEmpty() ? null : inFlight.add(commands);
         }
     }
 

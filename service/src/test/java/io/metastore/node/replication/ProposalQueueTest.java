@@ -10,11 +10,21 @@ import org.junit.jupiter.api.Test;
 final class ProposalQueueTest {
     private static final int ENTRY_BYTES = 1 << 20;
 
-    private ProposalQueue queue = queue(2000);
+    private ProposalQueue queue = queue(2000, 16 << 20);
 
-    private static ProposalQueue queue(int commandsMax) {
+    private long now;
+
+    private static ProposalQueue queue(int commandsMax, int largeBytesPerSecond) {
         return new ProposalQueue(
-                new ProposalLimits(2 << 20, 1000, ENTRY_BYTES, 4, commandsMax, 8L << 20, 7000));
+                new ProposalLimits(
+                        2 << 20,
+                        1000,
+                        ENTRY_BYTES,
+                        4,
+                        commandsMax,
+                        8L << 20,
+                        largeBytesPerSecond,
+                        7000));
     }
 
     @Test
@@ -24,6 +34,57 @@ final class ProposalQueueTest {
 
         assertThat(clientsOfNextEntry()).containsExactly("large");
         assertThat(clientsOfNextEntry()).containsExactly("small");
+    }
+
+    @Test
+    void large_writes_wait_while_others_write() {
+        offer("large", ENTRY_BYTES, 5);
+        assertThat(clientsOfNextEntry()).containsExactly("large");
+        assertThat(clientsOfNextEntry()).containsExactly("large");
+
+        offer("small", 100, 1);
+        assertThat(clientsOfNextEntry()).containsExactly("small");
+        assertThat(clientsOfNextEntry()).isEmpty();
+        now += LargeWrites.ALONE_NANOS / 10;
+        assertThat(clientsOfNextEntry()).containsExactly("large");
+        assertThat(clientsOfNextEntry()).isEmpty();
+        now += LargeWrites.ALONE_NANOS;
+        assertThat(clientsOfNextEntry()).containsExactly("large");
+        assertThat(clientsOfNextEntry()).containsExactly("large");
+    }
+
+    @Test
+    void large_writes_wait_longer_if_fewer_bytes_are_allowed() {
+        queue = queue(2000, 2 * ENTRY_BYTES);
+        offer("large", ENTRY_BYTES, 2);
+        offer("small", 100, 1);
+        takeAll();
+
+        now += LargeWrites.ALONE_NANOS / 3;
+        assertThat(clientsOfNextEntry()).isEmpty();
+        now += LargeWrites.ALONE_NANOS / 3;
+        assertThat(clientsOfNextEntry()).containsExactly("large");
+    }
+
+    /** While only large writes wait, a timer looks for them ten times per second. */
+    @Test
+    void large_writes_that_were_taken_late_catch_up() {
+        offer("large", LargeWrites.BYTES_MIN, 20);
+        offer("small", 100, 1);
+        takeAll();
+
+        now += LargeWrites.ALONE_NANOS / 10;
+        assertThat(takeAll()).isBetween(5, 8);
+        now += LargeWrites.ALONE_NANOS / 10;
+        assertThat(takeAll()).isBetween(5, 8);
+    }
+
+    private int takeAll() {
+        int taken = 0;
+        while (!clientsOfNextEntry().isEmpty()) {
+            taken++;
+        }
+        return taken;
     }
 
     @Test
@@ -41,7 +102,7 @@ final class ProposalQueueTest {
 
         List<PendingCommand> taken = new ArrayList<>();
         while (!queue.isEmpty()) {
-            taken.addAll(queue.takeEntry());
+            taken.addAll(queue.takeEntry(now));
         }
 
         assertThat(taken).hasSize(60).containsSubsequence(commands);
@@ -49,7 +110,7 @@ final class ProposalQueueTest {
 
     @Test
     void a_client_that_has_filled_the_queue_keeps_no_other_out() {
-        queue = queue(3);
+        queue = queue(3, 1);
         offer("many", 10, 3);
         assertThat(queue.offer(command("many", 10))).isFalse();
         assertThat(queue.offer(command("other", 10))).isTrue();
@@ -67,7 +128,7 @@ final class ProposalQueueTest {
     }
 
     private List<String> clientsOfNextEntry() {
-        return queue.takeEntry().stream().map(PendingCommand::client).toList();
+        return queue.takeEntry(now).stream().map(PendingCommand::client).toList();
     }
 
     private static PendingCommand command(String client, int bytes) {
