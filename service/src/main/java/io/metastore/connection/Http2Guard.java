@@ -102,7 +102,7 @@ final class Http2Guard extends ChannelDuplexHandler {
         } else if (++pauses > PAUSES_MAX) {
             disconnect(context);
         } else {
-            long millis = Math.min(PAUSE_MILLIS_MAX, 1 - (long) budget * 1_000 / bytesPerSecond);
+            long millis = Math.min(PAUSE_MILLIS_MAX, 1 - (long) (budget * 1_000 / bytesPerSecond));
             gate.pause(Reason.OVERHEAD);
             var unused = after(context, millis, () -> gate.resume(Reason.OVERHEAD));
         }
