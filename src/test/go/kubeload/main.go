@@ -1,0 +1,96 @@
+// Kubeload puts the load of a Kubernetes API server on a store: objects of about 2 KiB, each updated by a transaction
+// that compares its revision; one watch with previous values for each endpoint; a compaction now and then. It prints one
+// line for each interval and one for the whole run. With -rate, latency counts from when a write was due. SIGINT ends
+// the run early. It exits with 1 if a call has failed or a watch has missed an event.
+package main
+
+import (
+	"context"
+	"crypto/tls"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"strings"
+	"time"
+
+	"go.etcd.io/etcd/client/pkg/v3/transport"
+	clientv3 "go.etcd.io/etcd/client/v3"
+	"go.uber.org/zap"
+)
+
+var (
+	endpoints = flag.String("endpoints", "127.0.0.1:2379", "host:port of each member, separated by commas")
+	certs     = flag.String("certs", "", "use TLS with ca.crt, client.crt and client.key in this directory")
+	workers   = flag.Int("workers", 100, "writers")
+	objects   = flag.Int("objects", 20000, "keys")
+	size      = flag.Int("size", 2048, "bytes of a value")
+	duration  = flag.Duration("duration", 20*time.Second, "how long to run")
+	compact   = flag.Duration("compact", 15*time.Second, "compact what is older than this, this often")
+	rate      = flag.Int("rate", 0, "writes per second; 0 is as fast as possible")
+	lists     = flag.Int("lists", 0, "beside the writes, read this many pages of 500 objects per second")
+	watchers  = flag.Int("watchers", 0, "beside the writes, watch this many keys that do not change")
+
+	every  = flag.Duration("every", 0, "print a line this often")
+	asJSON = flag.Bool("json", false, "print each line as JSON")
+	marks  []time.Duration
+
+	fill       = flag.Int("fill", 0, "only write this many other keys, 50 in a transaction")
+	first      = flag.Bool("first", false, "only time one transaction, one watch and one compaction")
+	keepalives = flag.Bool("keepalives", false, "only renew leases, one for each worker")
+	repeat     = flag.String("repeat", "", "only send the same `put or range` again and again, as cheaply as possible")
+)
+
+func main() {
+	flag.Func("at", "print a line at this `time` of the run; can be repeated", func(text string) error {
+		mark, err := time.ParseDuration(text)
+		marks = append(marks, mark)
+		return err
+	})
+	flag.Parse()
+	if *workers < 1 || *objects < *workers || *size < stampBytes || *size >= textBytes || *compact <= 0 {
+		fatal(fmt.Errorf("needs 1 <= -workers <= -objects, %d <= -size < %d and -compact > 0", stampBytes, textBytes))
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	defer stop()
+	addresses := strings.Split(*endpoints, ",")
+	switch {
+	case *repeat != "":
+		repeatRequest(ctx, addresses[0])
+	case *fill > 0:
+		fillStore(ctx, connect(addresses)[0])
+	case *first:
+		timeFirstCalls(ctx, connect(addresses)[0])
+	case *keepalives:
+		renewLeases(ctx, connect(addresses))
+	default:
+		updateObjects(ctx, connect(addresses))
+	}
+	if failures.Load() > 0 {
+		os.Exit(1)
+	}
+}
+
+func connect(addresses []string) (clients []*clientv3.Client) {
+	var secure *tls.Config
+	if *certs != "" {
+		files := transport.TLSInfo{CertFile: *certs + "/client.crt", KeyFile: *certs + "/client.key", TrustedCAFile: *certs + "/ca.crt"}
+		secure = must(files.ClientConfig())
+	}
+	for _, address := range addresses {
+		clients = append(clients, must(clientv3.New(clientv3.Config{Endpoints: []string{address}, TLS: secure, Logger: zap.NewNop()})))
+	}
+	return clients
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		fatal(err)
+	}
+	return value
+}
+
+func fatal(err error) {
+	fmt.Fprintln(os.Stderr, "kubeload:", err)
+	os.Exit(1)
+}

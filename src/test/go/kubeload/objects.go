@@ -1,0 +1,183 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
+	clientv3 "go.etcd.io/etcd/client/v3"
+)
+
+const (
+	pods        = "/registry/pods/"
+	pageObjects = 500
+	// A value begins with the time at which it was sent, in nanoseconds.
+	stampBytes = 19
+	textBytes  = 32 << 20
+)
+
+// text mixes field names with random digits. It compresses to less than half.
+var text = sync.OnceValue(func() string {
+	words := []string{"metadata", "managedFields", "f:status", "kubernetes.io/", "containerStatuses", "lastTransitionTime", "default"}
+	var b strings.Builder
+	for r := rand.New(rand.NewSource(1)); b.Len() < textBytes; {
+		fmt.Fprintf(&b, "%s%x", words[r.Intn(len(words))], r.Uint64())
+	}
+	return b.String()
+})
+
+func value(r *rand.Rand) string {
+	from := r.Intn(len(text()) - *size)
+	return text()[from : from+*size]
+}
+
+func update(ctx context.Context, c *clientv3.Client, key, value string, revision int64) (*clientv3.TxnResponse, error) {
+	unchanged := clientv3.Compare(clientv3.ModRevision(key), "=", revision)
+	return c.Txn(ctx).If(unchanged).Then(clientv3.OpPut(key, value)).Else(clientv3.OpGet(key)).Commit()
+}
+
+type apiServer struct {
+	*run
+	// The revisions of the objects that existed at the start.
+	known      map[string]int64
+	newest     atomic.Int64
+	lag, pages samples
+}
+
+func updateObjects(ctx context.Context, clients []*clientv3.Client) {
+	text()
+	s := &apiServer{known: map[string]int64{}}
+	listing, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	for _, kv := range must(clients[0].Get(listing, pods, clientv3.WithPrefix(), clientv3.WithKeysOnly())).Kvs {
+		s.known[string(kv.Key)] = kv.ModRevision
+	}
+	// Watches outlast the run, to receive its last events.
+	for i := range *watchers {
+		clients[i%len(clients)].Watch(context.Background(), fmt.Sprintf("/registry/secrets/secret-%d", i))
+	}
+	received := make([]atomic.Int64, len(clients))
+	for i, c := range clients {
+		go s.follow(c.Watch(context.Background(), pods, clientv3.WithPrefix(), clientv3.WithPrevKV()), &received[i])
+	}
+
+	s.run = start(ctx)
+	go s.compactRegularly(clients[0])
+	if *lists > 0 {
+		go s.list(clients)
+	}
+	total := s.work(*workers, func(number int) { s.write(number, clients[number%len(clients)]) })
+	awaitEvents(received, total.Count)
+
+	events := s.lag.since(0, time.Since(s.begin))
+	total.Events = &events
+	more := "; events " + events.String()
+	if *lists > 0 {
+		pages := s.pages.since(0, time.Since(s.begin))
+		total.Lists = &pages
+		more += "; lists " + pages.String()
+	}
+	total.showAs("writes", more)
+}
+
+func (s *apiServer) write(worker int, c *clientv3.Client) {
+	random := rand.New(rand.NewSource(int64(worker)))
+	revisions := make([]int64, *objects / *workers)
+	for i := 0; s.Err() == nil; i++ {
+		due := time.Now()
+		if *rate > 0 {
+			due = s.begin.Add(time.Duration(i**workers+worker) * time.Second / time.Duration(*rate))
+			time.Sleep(time.Until(due))
+		}
+		n := i % len(revisions)
+		key := fmt.Sprintf("%snamespace-%d/pod-%d", pods, worker, n)
+		if i < len(revisions) {
+			revisions[n] = s.known[key]
+		}
+		response, err := update(s.Context, c, key, fmt.Sprint(time.Now().UnixNano())+value(random)[stampBytes:], revisions[n])
+		if err != nil {
+			s.failed(err)
+		} else if response.Succeeded {
+			revisions[n] = response.Header.Revision
+			s.newest.Store(response.Header.Revision)
+			s.requests.add(time.Since(due))
+		} else if kvs := response.Responses[0].GetResponseRange().Kvs; len(kvs) > 0 {
+			revisions[n] = kvs[0].ModRevision
+		}
+	}
+}
+
+func (s *apiServer) follow(watch clientv3.WatchChan, received *atomic.Int64) {
+	var revision int64
+	for response := range watch {
+		if err := response.Err(); err != nil {
+			fail(fmt.Errorf("watch: %w", err))
+		}
+		for _, event := range response.Events {
+			if event.Kv.ModRevision <= revision {
+				fail(fmt.Errorf("watch: revision %d after %d", event.Kv.ModRevision, revision))
+			}
+			revision = event.Kv.ModRevision
+		}
+		if n := len(response.Events); n > 0 {
+			last := response.Events[n-1].Kv.Value
+			if sent, err := strconv.ParseInt(string(last[:min(stampBytes, len(last))]), 10, 64); err == nil {
+				s.lag.add(time.Since(time.Unix(0, sent)))
+			}
+			received.Add(int64(n))
+		}
+	}
+}
+
+func awaitEvents(received []atomic.Int64, writes int) {
+	deadline := time.Now().Add(patience)
+	for i := range received {
+		for received[i].Load() < int64(writes) && failures.Load() == 0 {
+			if time.Now().After(deadline) {
+				fail(fmt.Errorf("watch %d: %d events for %d writes", i, received[i].Load(), writes))
+			}
+			time.Sleep(10 * time.Millisecond)
+		}
+	}
+}
+
+func (s *apiServer) compactRegularly(c *clientv3.Client) {
+	for old := int64(0); s.Err() == nil; time.Sleep(*compact) {
+		if old > 0 {
+			if _, err := c.Compact(s.Context, old); err != nil && !errors.Is(err, rpctypes.ErrCompacted) {
+				s.failed(fmt.Errorf("compaction: %w", err))
+			}
+		}
+		old = s.newest.Load()
+	}
+}
+
+// list reads all objects again and again, in pages of the same revision and from each member in turn.
+func (s *apiServer) list(clients []*clientv3.Client) {
+	from, revision := pods, int64(0)
+	for i := 0; s.reach(time.Duration(i) * time.Second / time.Duration(*lists)); i++ {
+		sent := time.Now()
+		page, err := clients[i%len(clients)].Get(s.Context, from,
+			clientv3.WithRange(clientv3.GetPrefixRangeEnd(pods)), clientv3.WithLimit(pageObjects), clientv3.WithRev(revision))
+		if err == nil {
+			s.pages.add(time.Since(sent))
+		} else if !errors.Is(err, rpctypes.ErrCompacted) {
+			s.failed(fmt.Errorf("list: %w", err))
+		}
+		if err != nil || !page.More {
+			from, revision = pods, 0
+			continue
+		}
+		from = string(page.Kvs[len(page.Kvs)-1].Key) + "\x00"
+		if revision == 0 {
+			revision = page.Header.Revision
+		}
+	}
+}
