@@ -1,16 +1,10 @@
 package io.metastore.cli;
 
+import io.metastore.cli.etcdctl.cluster.EndpointTool;
+import io.metastore.cli.etcdctl.cluster.MemberTool;
 import io.metastore.cli.tool.CommandGroup;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.Tools;
-import io.metastore.cli.tool.cluster.EndpointHashCommand;
-import io.metastore.cli.tool.cluster.EndpointHealthCommand;
-import io.metastore.cli.tool.cluster.EndpointStatusCommand;
-import io.metastore.cli.tool.cluster.MemberAddCommand;
-import io.metastore.cli.tool.cluster.MemberListCommand;
-import io.metastore.cli.tool.cluster.MemberPromoteCommand;
-import io.metastore.cli.tool.cluster.MemberRemoveCommand;
-import io.metastore.cli.tool.cluster.MemberUpdateCommand;
 import io.metastore.cli.tool.snapshot.SnapshotRestoreCommand;
 import io.metastore.cli.tool.snapshot.SnapshotSaveCommand;
 import io.metastore.cli.tool.snapshot.SnapshotStatusCommand;
@@ -29,39 +23,14 @@ final class ToolCommands {
     static CommandLine create(String name, ToolContext context, Map<String, String> environment) {
         CommandLine command =
                 switch (name) {
-                    case "endpoint" -> endpoint(context);
-                    case "member" -> member(context);
+                    case "endpoint" -> EndpointTool.tree(context);
+                    case "member" -> MemberTool.tree(context);
                     case "snapshot" -> snapshot(context);
                     case "check" -> new CommandLine(new CheckCommand(context));
                     default -> throw new IllegalArgumentException(name);
                 };
         Tools.prepare(command, environment);
         return command;
-    }
-
-    /** Commands that query individual members. */
-    private static CommandLine endpoint(ToolContext context) {
-        return CommandGroup.of(
-                        context,
-                        "endpoint",
-                        "Shows the status, health and data hash of individual members.")
-                .addSubcommand(new EndpointStatusCommand(context))
-                .addSubcommand(new EndpointHealthCommand(context))
-                .addSubcommand(new EndpointHashCommand(context));
-    }
-
-    /** Commands that show and change the member list. */
-    private static CommandLine member(ToolContext context) {
-        return CommandGroup.of(
-                        context,
-                        "member",
-                        "Lists, adds, promotes, updates and removes members of a running"
-                                + " cluster.")
-                .addSubcommand(new MemberListCommand(context))
-                .addSubcommand(new MemberAddCommand(context))
-                .addSubcommand(new MemberPromoteCommand(context))
-                .addSubcommand(new MemberUpdateCommand(context))
-                .addSubcommand(new MemberRemoveCommand(context));
     }
 
     /** Commands for backups. */

@@ -28,6 +28,18 @@ public final class CommandGroup implements Callable<Integer> {
         return command;
     }
 
+    /** Adds static methods of a class as subcommands, in this order. */
+    public static CommandLine withMethods(CommandLine group, Class<?> type, String... names) {
+        for (String name : names) {
+            group.addSubcommand(CommandLine.getCommandMethods(type, name).get(0));
+        }
+        return group;
+    }
+
+    public ToolContext context() {
+        return context;
+    }
+
     @Override
     public Integer call() {
         spec.commandLine().usage(context.console().out());

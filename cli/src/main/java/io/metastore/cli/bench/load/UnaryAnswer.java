@@ -7,12 +7,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the response to a unary request. */
-final class UnaryAnswer<T> implements StreamObserver<T> {
+public final class UnaryAnswer<T> implements StreamObserver<T> {
     private final Consumer<T> succeeded;
     private final Consumer<Throwable> failed;
     private @Nullable T answer;
 
-    UnaryAnswer(Consumer<T> succeeded, Consumer<Throwable> failed) {
+    public UnaryAnswer(Consumer<T> succeeded, Consumer<Throwable> failed) {
         this.succeeded = succeeded;
         this.failed = failed;
     }

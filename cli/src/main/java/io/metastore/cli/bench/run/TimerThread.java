@@ -6,11 +6,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** A timer with its own thread. */
-final class TimerThread implements Timer, AutoCloseable {
+public final class TimerThread implements Timer, AutoCloseable {
     private final LongSupplier nanoTime;
     private final ScheduledThreadPoolExecutor thread;
 
-    TimerThread(LongSupplier nanoTime) {
+    public TimerThread(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.thread =
                 new ScheduledThreadPoolExecutor(

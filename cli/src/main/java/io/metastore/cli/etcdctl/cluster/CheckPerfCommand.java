@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.cluster;
 
+import io.metastore.cli.bench.report.SeriesResult;
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
@@ -14,6 +15,7 @@ public final class CheckPerfCommand {
 
     private static final double SLOWEST_SECONDS_MAX = 0.5;
     private static final double DEVIATION_SECONDS_MAX = 0.1;
+    private static final double NANOS_PER_SECOND = 1e9;
 
     /**
      * The load for a size of cluster.
@@ -53,28 +55,30 @@ public final class CheckPerfCommand {
         CheckKeys keys = CheckKeys.unused(call);
         Duration duration = call.arguments().duration("duration");
         WriteLoad writes = new WriteLoad(call.client(), keys.range().key(), load, duration);
-        writes.run(duration.toMillis() * load.rate() / 1000);
+        SeriesResult result = writes.run(duration.toMillis() * load.rate() / 1000);
         keys.delete();
-        return judge(call, writes, load);
+        return judge(call, writes, result, load);
     }
 
-    private static int judge(Invocation call, WriteLoad writes, Load load) {
+    private static int judge(Invocation call, WriteLoad writes, SeriesResult result, Load load) {
+        double slowestSeconds = result.latencies().getMaxValue() / NANOS_PER_SECOND;
+        double deviationSeconds = result.latencies().getStdDeviation() / NANOS_PER_SECOND;
         boolean good = writes.errors().isEmpty();
         var text = new StringBuilder(good ? "" : "FAIL: too many errors\n");
         writes.errors()
                 .forEach(
                         (error, count) ->
                                 text.append("FAIL: ERROR(%s) -> %d%n".formatted(error, count)));
-        boolean fast = writes.perSecond() / load.rate() > RATE_MIN;
+        boolean fast = result.perSecond() / load.rate() > RATE_MIN;
         text.append(fast ? "PASS: Throughput is " : "FAIL: Throughput too low: ")
-                .append((int) writes.perSecond() + 1)
+                .append((int) result.perSecond() + 1)
                 .append(" writes/s\n");
-        boolean smooth = writes.slowestSeconds() <= SLOWEST_SECONDS_MAX;
+        boolean smooth = slowestSeconds <= SLOWEST_SECONDS_MAX;
         text.append(smooth ? "PASS: Slowest request took " : "Slowest request took too long: ")
-                .append("%fs%n".formatted(writes.slowestSeconds()));
-        boolean even = writes.deviationSeconds() <= DEVIATION_SECONDS_MAX;
+                .append("%fs%n".formatted(slowestSeconds));
+        boolean even = deviationSeconds <= DEVIATION_SECONDS_MAX;
         text.append(even ? "PASS: Stddev is " : "Stddev too high: ")
-                .append("%fs%n".formatted(writes.deviationSeconds()));
+                .append("%fs%n".formatted(deviationSeconds));
         boolean passed = good && fast && smooth && even;
         call.terminal().print(text.append(passed ? "PASS\n" : "FAIL\n").toString());
         return passed ? ExitCodes.OK : ExitCodes.ERROR;

@@ -27,7 +27,7 @@ public final class EndpointCommands {
     /** The response of a member. */
     record Report<T>(String endpoint, T response) {}
 
-    private static final Layout<Report<HashKVResponse>> HASH =
+    static final Layout<Report<HashKVResponse>> HASH =
             new Layout<>(
                     List.of("endpoint", "hash", "hash revision"),
                     report ->

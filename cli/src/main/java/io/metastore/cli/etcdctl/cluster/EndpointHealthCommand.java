@@ -4,7 +4,9 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.KVGrpc.KVBlockingStub;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
+import io.metastore.api.etcdserverpb.MaintenanceGrpc.MaintenanceBlockingStub;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.etcdctl.command.Client;
@@ -18,7 +20,6 @@ import io.metastore.cli.etcdctl.output.GoTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that members serve linearizable reads and have no alarm. */
@@ -26,7 +27,7 @@ final class EndpointHealthCommand {
     private static final RangeRequest PROBE =
             RangeRequest.newBuilder().setKey(Numbers.bytes("health")).build();
 
-    private static final Layout<Health> LAYOUT =
+    static final Layout<Health> LAYOUT =
             new Layout<>(
                     List.of("endpoint", "health", "took", "error"),
                     health ->
@@ -43,9 +44,14 @@ final class EndpointHealthCommand {
                     },
                     EndpointHealthCommand::json);
 
-    private record Health(String endpoint, String took, String error) {
+    record Health(String endpoint, String took, String error) {
         boolean isGood() {
             return error.isEmpty();
+        }
+
+        String goodLine() {
+            return "%s is healthy: successfully committed proposal: took = %s\n"
+                    .formatted(endpoint, took);
         }
     }
 
@@ -78,10 +84,7 @@ final class EndpointHealthCommand {
 
     private static void line(Invocation call, Health health) {
         if (health.isGood()) {
-            call.terminal()
-                    .print(
-                            "%s is healthy: successfully committed proposal: took = %s\n"
-                                    .formatted(health.endpoint(), health.took()));
+            call.terminal().print(health.goodLine());
         } else {
             call.terminal()
                     .note(
@@ -93,36 +96,37 @@ final class EndpointHealthCommand {
     private static Health check(Invocation call, String endpoint) {
         long start = System.nanoTime();
         try (Client member = call.connectTo(endpoint)) {
-            String error = probe(member);
-            String took = GoTime.of(System.nanoTime() - start);
-            return new Health(endpoint, took, error.isEmpty() ? alarms(member) : error);
+            probe(member.stub(KVGrpc::newBlockingStub));
+            return new Health(endpoint, GoTime.of(System.nanoTime() - start), alarmsOf(member));
+        } catch (StatusRuntimeException e) {
+            return new Health(endpoint, GoTime.of(System.nanoTime() - start), RpcErrors.message(e));
         } catch (CommandFailure e) {
             return new Health(endpoint, "", String.valueOf(e.getMessage()));
         }
     }
 
-    private static String probe(Client member) {
+    /** Fails unless the member serves a linearizable read. */
+    static void probe(KVBlockingStub member) {
         try {
-            var unused = member.stub(KVGrpc::newBlockingStub).range(PROBE);
-            return "";
+            var unused = member.range(PROBE);
         } catch (StatusRuntimeException e) {
             // The member has served the read, only not for this user.
-            String message = RpcErrors.message(e);
-            return message.equals(EtcdError.PERMISSION_DENIED.message()) ? "" : message;
+            if (!RpcErrors.message(e).equals(EtcdError.PERMISSION_DENIED.message())) {
+                throw e;
+            }
         }
     }
 
-    private static String alarms(Client member) {
+    static List<String> alarms(MaintenanceBlockingStub member) {
+        return member.alarm(AlarmRequest.getDefaultInstance()).getAlarmsList().stream()
+                .map(alarm -> alarm.getAlarm().toString())
+                .toList();
+    }
+
+    private static String alarmsOf(Client member) {
         try {
-            String names =
-                    member
-                            .stub(MaintenanceGrpc::newBlockingStub)
-                            .alarm(AlarmRequest.getDefaultInstance())
-                            .getAlarmsList()
-                            .stream()
-                            .map(alarm -> alarm.getAlarm() + " ")
-                            .collect(Collectors.joining());
-            return names.isEmpty() ? "" : "Active Alarm(s): " + names;
+            List<String> names = alarms(member.stub(MaintenanceGrpc::newBlockingStub));
+            return names.isEmpty() ? "" : "Active Alarm(s): " + String.join(" ", names) + " ";
         } catch (StatusRuntimeException e) {
             return "Unable to fetch the alarm list";
         }

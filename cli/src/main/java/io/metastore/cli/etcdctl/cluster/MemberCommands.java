@@ -1,15 +1,6 @@
 package io.metastore.cli.etcdctl.cluster;
 
 import io.metastore.api.etcdserverpb.ClusterGrpc;
-import io.metastore.api.etcdserverpb.ClusterGrpc.ClusterBlockingStub;
-import io.metastore.api.etcdserverpb.Member;
-import io.metastore.api.etcdserverpb.MemberAddRequest;
-import io.metastore.api.etcdserverpb.MemberAddResponse;
-import io.metastore.api.etcdserverpb.MemberListRequest;
-import io.metastore.api.etcdserverpb.MemberPromoteRequest;
-import io.metastore.api.etcdserverpb.MemberRemoveRequest;
-import io.metastore.api.etcdserverpb.MemberUpdateRequest;
-import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
@@ -18,6 +9,7 @@ import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Shows and changes the member list. */
@@ -54,8 +46,10 @@ public final class MemberCommands {
                         .with(PEER_URLS));
     }
 
-    private static ClusterBlockingStub stub(Invocation call) {
-        return call.client().stub(ClusterGrpc::newBlockingStub);
+    private static int print(Invocation call, Function<MemberRequests, MembersAnswer> request) {
+        var stub = call.client().stub(ClusterGrpc::newBlockingStub);
+        call.print(request.apply(new MemberRequests(stub, true)));
+        return ExitCodes.OK;
     }
 
     private static long id(Invocation call) {
@@ -77,10 +71,6 @@ public final class MemberCommands {
         return Arrays.asList(urls.split(",", -1));
     }
 
-    private static String changed(long id, String how, ResponseHeader header) {
-        return "Member %16x %s cluster %16x".formatted(id, how, header.getClusterId());
-    }
-
     private static int list(Invocation call) {
         boolean linearizable =
                 switch (call.arguments().text("consistency")) {
@@ -92,11 +82,7 @@ public final class MemberCommands {
                                     "unknown consistency flag \"%s\""
                                             .formatted(call.arguments().text("consistency")));
                 };
-        var request = MemberListRequest.newBuilder().setLinearizable(linearizable).build();
-        var response = stub(call).memberList(request);
-        call.print(
-                new MembersAnswer(response, response.getHeader(), response.getMembersList(), ""));
-        return ExitCodes.OK;
+        return print(call, members -> members.list(linearizable));
     }
 
     private static int add(Invocation call) {
@@ -111,86 +97,24 @@ public final class MemberCommands {
                             .map(word -> ", did you mean --peer-urls=" + word)
                             .collect(Collectors.joining("", "too many arguments", "")));
         }
-        MemberAddRequest request =
-                MemberAddRequest.newBuilder()
-                        .addAllPeerURLs(peerUrls(call))
-                        .setIsLearner(call.arguments().isOn("learner"))
-                        .build();
-        MemberAddResponse response = stub(call).memberAdd(request);
-        String how = response.getMember().getIsLearner() ? "added as learner to" : "added to";
-        String text = changed(response.getMember().getID(), how, response.getHeader());
-        String settings = settings(words.get(0), response, call.arguments().text("peer-urls"));
-        call.print(
-                new MembersAnswer(
-                        response,
-                        response.getHeader(),
-                        response.getMembersList(),
-                        text + "\n\n" + settings));
-        return ExitCodes.OK;
-    }
-
-    /** The environment variables for starting the new member. */
-    private static String settings(String name, MemberAddResponse response, String peerUrls) {
-        long added = response.getMember().getID();
-        String cluster =
-                response.getMembersList().stream()
-                        .flatMap(
-                                member ->
-                                        member.getPeerURLsList().stream()
-                                                .map(
-                                                        url ->
-                                                                nameOf(member, added, name)
-                                                                        + "="
-                                                                        + url))
-                        .collect(Collectors.joining(","));
-        return """
-        ETCD_NAME="%s"
-        ETCD_INITIAL_CLUSTER="%s"
-        ETCD_INITIAL_ADVERTISE_PEER_URLS="%s"
-        ETCD_INITIAL_CLUSTER_STATE="existing\""""
-                .formatted(name, cluster, peerUrls);
-    }
-
-    private static String nameOf(Member member, long added, String name) {
-        return member.getID() == added ? name : member.getName();
+        List<String> urls = peerUrls(call);
+        boolean learner = call.arguments().isOn("learner");
+        return print(call, members -> members.add(words.get(0), urls, learner));
     }
 
     private static int promote(Invocation call) {
         long id = id(call);
-        var response =
-                stub(call).memberPromote(MemberPromoteRequest.newBuilder().setID(id).build());
-        call.print(
-                new MembersAnswer(
-                        response,
-                        response.getHeader(),
-                        response.getMembersList(),
-                        changed(id, "promoted in", response.getHeader())));
-        return ExitCodes.OK;
+        return print(call, members -> members.promote(id));
     }
 
     private static int remove(Invocation call) {
         long id = id(call);
-        var response = stub(call).memberRemove(MemberRemoveRequest.newBuilder().setID(id).build());
-        call.print(
-                new MembersAnswer(
-                        response,
-                        response.getHeader(),
-                        response.getMembersList(),
-                        changed(id, "removed from", response.getHeader())));
-        return ExitCodes.OK;
+        return print(call, members -> members.remove(id));
     }
 
     private static int update(Invocation call) {
         long id = id(call);
-        var request =
-                MemberUpdateRequest.newBuilder().setID(id).addAllPeerURLs(peerUrls(call)).build();
-        var response = stub(call).memberUpdate(request);
-        call.print(
-                new MembersAnswer(
-                        response,
-                        response.getHeader(),
-                        response.getMembersList(),
-                        changed(id, "updated in", response.getHeader())));
-        return ExitCodes.OK;
+        List<String> urls = peerUrls(call);
+        return print(call, members -> members.update(id, urls));
     }
 }

@@ -49,6 +49,11 @@ record MembersAnswer(Message message, ResponseHeader header, List<Member> member
         if (!changed.isEmpty()) {
             throw Answer.unsupported("table");
         }
+        return rows();
+    }
+
+    /** The headings, followed by the members. */
+    List<List<String>> rows() {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"));
         members.forEach(member -> rows.add(cells(member)));

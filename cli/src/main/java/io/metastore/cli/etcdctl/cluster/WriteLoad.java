@@ -1,38 +1,40 @@
 package io.metastore.cli.etcdctl.cluster;
 
-import com.google.common.util.concurrent.FutureCallback;
-import com.google.common.util.concurrent.Futures;
-import com.google.common.util.concurrent.MoreExecutors;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.PutResponse;
+import io.metastore.cli.bench.load.UnaryAnswer;
+import io.metastore.cli.bench.report.Series;
+import io.metastore.cli.bench.report.SeriesResult;
+import io.metastore.cli.bench.run.Attempt;
+import io.metastore.cli.bench.run.LoadLimit;
+import io.metastore.cli.bench.run.Operation;
+import io.metastore.cli.bench.run.Pacing;
+import io.metastore.cli.bench.run.Phase;
+import io.metastore.cli.bench.run.TimerThread;
 import io.metastore.cli.etcdctl.cluster.CheckPerfCommand.Load;
 import io.metastore.cli.etcdctl.command.Client;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes keys at a fixed rate and measures how long each write takes. */
 final class WriteLoad {
     private static final ByteString VALUE = ByteString.copyFrom(new byte[1024]);
-    private static final double NANOS_PER_SECOND = 1e9;
 
     private final Client client;
     private final ByteString prefix;
     private final Load load;
     private final Duration duration;
 
-    // Guarded by this.
-    private final Map<String, Integer> errors = new TreeMap<>();
-    private long count;
-    private double sumSeconds;
-    private double sumOfSquares;
-    private double slowestSeconds;
-    private double tookSeconds;
+    private final Map<String, Integer> errors = new ConcurrentSkipListMap<>();
+    private final Series series = new Series("put", System::nanoTime);
+    private final AtomicLong keys = new AtomicLong();
 
     WriteLoad(Client client, ByteString prefix, Load load, Duration duration) {
         this.client = client;
@@ -46,75 +48,42 @@ final class WriteLoad {
      *
      * @param writes number of keys, if there is time for all
      */
-    void run(long writes) {
-        // As many writes can be in progress as there would be clients.
-        Semaphore free = new Semaphore(load.clients());
-        long start = System.nanoTime();
-        for (long i = 0; i < writes && System.nanoTime() - start < duration.toNanos(); i++) {
-            long due = start + (long) (i * NANOS_PER_SECOND / load.rate());
-            while (System.nanoTime() - due < 0) {
-                LockSupport.parkNanos(due - System.nanoTime());
-            }
-            free.acquireUninterruptibly();
-            write(i, free);
+    SeriesResult run(long writes) {
+        var pacing =
+                new Pacing(
+                        load.rate(), new LoadLimit(writes, duration.toNanos()), System::nanoTime);
+        List<Operation> clients = Collections.nCopies(load.clients(), this::write);
+        try (var timer = new TimerThread(System::nanoTime)) {
+            var phase = new Phase(clients, pacing, timer, System::nanoTime);
+            phase.begin();
+            var unused = phase.await(Long.MAX_VALUE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            pacing.stop();
         }
-        free.acquireUninterruptibly(load.clients());
-        synchronized (this) {
-            tookSeconds = (System.nanoTime() - start) / NANOS_PER_SECOND;
-        }
+        return series.result(pacing.startNanos(), 0);
     }
 
-    private void write(long number, Semaphore free) {
-        PutRequest put =
-                PutRequest.newBuilder()
-                        .setKey(prefix.concat(ByteString.copyFromUtf8(Long.toString(number))))
-                        .setValue(VALUE)
-                        .build();
+    /** As in etcdctl, the time of a write begins when it is sent, and not when it was due. */
+    private void write(Attempt attempt) {
+        ByteString key =
+                prefix.concat(ByteString.copyFromUtf8(Long.toString(keys.getAndIncrement())));
         long sent = System.nanoTime();
-        Futures.addCallback(
-                client.stub(KVGrpc::newFutureStub).put(put),
-                new FutureCallback<PutResponse>() {
-                    @Override
-                    public void onSuccess(PutResponse response) {
-                        ended((System.nanoTime() - sent) / NANOS_PER_SECOND);
-                        free.release();
-                    }
-
-                    @Override
-                    public void onFailure(Throwable failure) {
-                        failed(String.valueOf(Status.fromThrowable(failure).getDescription()));
-                        free.release();
-                    }
-                },
-                MoreExecutors.directExecutor());
+        var response =
+                new UnaryAnswer<PutResponse>(
+                        unused -> attempt.succeeded(series, sent),
+                        failure -> failed(attempt, failure));
+        client.stub(KVGrpc::newStub)
+                .put(PutRequest.newBuilder().setKey(key).setValue(VALUE).build(), response);
     }
 
-    private synchronized void ended(double seconds) {
-        count++;
-        sumSeconds += seconds;
-        sumOfSquares += seconds * seconds;
-        slowestSeconds = Math.max(slowestSeconds, seconds);
+    private void failed(Attempt attempt, Throwable failure) {
+        errors.merge(
+                String.valueOf(Status.fromThrowable(failure).getDescription()), 1, Integer::sum);
+        attempt.failed(series, failure);
     }
 
-    private synchronized void failed(String error) {
-        errors.merge(error, 1, Integer::sum);
-    }
-
-    synchronized Map<String, Integer> errors() {
-        return Map.copyOf(errors);
-    }
-
-    synchronized double perSecond() {
-        return count / tookSeconds;
-    }
-
-    synchronized double slowestSeconds() {
-        return slowestSeconds;
-    }
-
-    /** The standard deviation of the durations. */
-    synchronized double deviationSeconds() {
-        double mean = sumSeconds / Math.max(1, count);
-        return Math.sqrt(Math.max(0, sumOfSquares / Math.max(1, count) - mean * mean));
+    Map<String, Integer> errors() {
+        return errors;
     }
 }

@@ -3,6 +3,7 @@ package io.metastore.cli.etcdctl.output;
 import com.google.protobuf.Message;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.tool.TextTable;
 import java.util.List;
 
 /** A response that can be printed in the formats of etcdctl. */
@@ -29,7 +30,7 @@ public interface Answer {
 
     /** The table with its borders. */
     default String tableText() {
-        return RightAlignedTable.of(table());
+        return TextTable.of(table(), true);
     }
 
     /** The values without anything between them. */

@@ -1,0 +1,129 @@
+package io.metastore.cli.etcdctl.cluster;
+
+import com.google.protobuf.Message;
+import io.grpc.Channel;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.AbstractStub;
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.cli.etcdctl.output.GoJson;
+import io.metastore.cli.tool.CommandGroup;
+import io.metastore.cli.tool.Endpoint;
+import io.metastore.cli.tool.JsonText;
+import io.metastore.cli.tool.MemberWithoutUrl;
+import io.metastore.cli.tool.OutputOptions;
+import io.metastore.cli.tool.TextTable;
+import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.connection.ClusterConnection;
+import io.metastore.cli.tool.connection.Connection;
+import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.log.ControlCharacters;
+import java.math.BigInteger;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/**
+ * One call of {@code metastore member} or {@code metastore endpoint}. Unlike etcdctl, they do not
+ * wait for a connection, and explain why a request has failed.
+ */
+final class ToolCall {
+    @Mixin private ConnectionOptions connection = new ConnectionOptions();
+    @Mixin private OutputOptions output = new OutputOptions();
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
+    ToolContext context() {
+        return ((CommandGroup) command.parent().userObject()).context();
+    }
+
+    /** Sends a request to any member. */
+    MembersAnswer send(Function<MemberRequests, MembersAnswer> request) {
+        try (ClusterConnection cluster = ClusterConnection.open(connection)) {
+            return cluster.call(stub -> request.apply(new MemberRequests(stub, false)));
+        }
+    }
+
+    /**
+     * Asks members in turn, and continues after failures.
+     *
+     * @param cluster whether all members are asked, and not only the endpoints. This needs no
+     *     majority
+     * @param question gets the endpoint and its channel
+     * @param failed gets the endpoint, or what else is known of the member, and the reason
+     */
+    void askEach(
+            boolean cluster,
+            BiConsumer<String, Channel> question,
+            BiConsumer<String, String> failed) {
+        List<Member> members = cluster ? send(all -> all.list(false)).members() : List.of();
+        for (Endpoint endpoint : cluster ? endpoints(members) : connection.endpoints()) {
+            try (Connection member = connection.connect(endpoint)) {
+                try {
+                    question.accept(endpoint.toString(), member.channel());
+                } catch (StatusRuntimeException e) {
+                    failed.accept(
+                            endpoint.toString(), String.valueOf(member.failure(e).getMessage()));
+                }
+            }
+        }
+        MemberWithoutUrl.among(members).forEach(one -> failed.accept(one.label(), one.message()));
+    }
+
+    private static List<Endpoint> endpoints(List<Member> members) {
+        return members.stream()
+                .filter(member -> member.getClientURLsCount() > 0)
+                .map(member -> Endpoint.parse(member.getClientURLs(0)))
+                .toList();
+    }
+
+    /** Applies the timeout for a request to a stub. */
+    <S extends AbstractStub<S>> S limited(S stub) {
+        return connection.limited(stub);
+    }
+
+    boolean isSimple() {
+        return output.form() == OutputOptions.Form.simple;
+    }
+
+    /**
+     * @param rows the headings, followed by the rows
+     * @param json a value that {@link GoJson} can write
+     */
+    void print(List<List<String>> rows, Object json) {
+        String text =
+                switch (output.form()) {
+                    case simple ->
+                            rows.stream().skip(1).map(ToolCall::line).collect(Collectors.joining());
+                    case table -> TextTable.of(rows, false);
+                    case json -> JsonText.line(plain(json));
+                };
+        context().console().print(text);
+    }
+
+    private static String line(List<String> cells) {
+        return ControlCharacters.escaped(String.join(", ", cells)) + "\n";
+    }
+
+    /** The fields are those of etcdctl, but texts are not escaped for HTML. */
+    private static Object plain(Object value) {
+        if (value instanceof Message message) {
+            return plain(GoJson.fields(message));
+        }
+        if (value instanceof Map<?, ?> fields) {
+            Map<Object, Object> object = new LinkedHashMap<>();
+            fields.forEach((name, field) -> object.put(name, plain(field)));
+            return object;
+        }
+        if (value instanceof List<?> list) {
+            return list.stream().map(ToolCall::plain).toList();
+        }
+        return value instanceof GoJson.Unsigned ? new BigInteger(value.toString()) : value;
+    }
+}
