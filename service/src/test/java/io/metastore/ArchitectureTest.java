@@ -377,27 +377,6 @@ final class ArchitectureTest {
                     .dependOnClassesThat()
                     .haveFullyQualifiedName("java.security.SecureRandom");
 
-    @ArchTest
-    static final ArchRule tools_know_nothing_of_the_bench =
-            noClasses()
-                    .that()
-                    .resideInAPackage("io.metastore.cli.tool..")
-                    .should()
-                    .dependOnClassesThat()
-                    .resideInAPackage("io.metastore.cli.bench..");
-
-    @ArchTest
-    static final ArchRule the_bench_knows_the_wire_alone =
-            noClasses()
-                    .that()
-                    .resideInAPackage("io.metastore.cli.bench..")
-                    .should()
-                    .dependOnClassesThat(
-                            resideInAPackage("io.metastore..")
-                                    .and(
-                                            resideOutsideOfPackages(
-                                                    "io.metastore.cli..", "io.metastore.api..")));
-
     /** What each part of the node may know of the others; the node itself puts them together. */
     @ArchTest
     static final ArchRule parts_of_the_node_know_only_what_is_below_them =

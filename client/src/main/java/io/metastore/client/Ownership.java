@@ -1,14 +1,18 @@
 package io.metastore.client;
 
+import io.metastore.api.EtcdError;
 import io.metastore.client.kv.Condition;
 import io.metastore.client.kv.KeyEvent;
 import io.metastore.client.kv.MetaStoreException;
 import io.metastore.client.kv.Range;
+import io.metastore.client.kv.RangeAnswer;
 import io.metastore.client.kv.Txn;
 import io.metastore.client.kv.TxnAnswer;
 import io.metastore.client.recipe.KeyRemoval;
+import io.metastore.client.recipe.Repeat;
 import io.metastore.client.recipe.ResumingWatch;
 import io.metastore.client.recipe.Turn;
+import io.metastore.client.spi.Connection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -56,15 +60,19 @@ final class Ownership implements ResumingWatch.Listener {
     /** Watches the key, which somebody else could delete. Most owners do not ask for it. */
     private void observe() {
         if (watch == null && !over.get()) {
-            watch =
-                    ResumingWatch.open(
-                            session.store().connection(),
-                            session.loop(),
-                            Range.key(turn.key()),
-                            turn.createRevision() + 1,
-                            this);
+            watchFrom(turn.createRevision() + 1);
             session.whenEnded(sessionEnded);
         }
+    }
+
+    private void watchFrom(long revision) {
+        watch =
+                ResumingWatch.open(
+                        session.store().connection(),
+                        session.loop(),
+                        Range.key(turn.key()),
+                        revision,
+                        this);
     }
 
     @Override
@@ -76,7 +84,24 @@ final class Ownership implements ResumingWatch.Listener {
 
     @Override
     public void ended(MetaStoreException failure) {
-        // The session still tells when it ends.
+        // Without the permission to read the key, the session still tells when it ends.
+        if (failure.is(EtcdError.COMPACTED)) {
+            Connection connection = session.store().connection();
+            Repeat.request(
+                            session.loop(),
+                            () -> !over.get(),
+                            () -> connection.range(Range.key(turn.key())))
+                    .thenAccept(this::found);
+        }
+    }
+
+    /** The deletion may be among the compacted events. */
+    private void found(RangeAnswer key) {
+        if (key.first().filter(kv -> kv.createRevision() == turn.createRevision()).isEmpty()) {
+            end();
+        } else if (!over.get()) {
+            watchFrom(key.revision() + 1);
+        }
     }
 
     private void end() {

@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class MutexTest {
     private final StoreFixture client = new StoreFixture();
@@ -123,6 +125,23 @@ final class MutexTest {
         client.loop.run();
         assertThat(lost).isCompleted();
         assertThat(held.isHeld()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_compaction_does_not_hide_a_loss(boolean deletedBefore) {
+        Held held = lock(client.session(), "a").join();
+        client.server.write(deletedBefore ? Delete.prefix("a/") : Put.of("x", "0"));
+        client.server.write(Put.of("x", "1"));
+        client.server.write(Put.of("x", "2"));
+        client.server.compact();
+        CompletableFuture<Void> lost = held.lost().toCompletableFuture();
+        client.loop.run();
+        assertThat(lost.isDone()).isEqualTo(deletedBefore);
+
+        client.server.write(Delete.prefix("a/"));
+        client.loop.run();
+        assertThat(lost).isCompleted();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
+import io.metastore.api.etcdserverpb.KVGrpc.KVImplBase;
 import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseGrantResponse;
 import io.metastore.api.etcdserverpb.LeaseGrpc.LeaseImplBase;
@@ -11,11 +12,16 @@ import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
 import io.metastore.api.etcdserverpb.LeaseRevokeResponse;
+import io.metastore.api.etcdserverpb.PutRequest;
+import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeResponse;
+import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.etcdserverpb.TxnResponse;
+import io.metastore.api.etcdserverpb.WatchGrpc.WatchImplBase;
+import io.metastore.api.etcdserverpb.WatchRequest;
+import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.api.v3electionpb.CampaignResponse;
-import io.metastore.api.v3electionpb.LeaderKey;
-import io.metastore.api.v3lockpb.LockResponse;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -26,11 +32,12 @@ class LockCommandTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("name/1");
 
     private final AtomicBoolean revoked = new AtomicBoolean();
+    private final AtomicBoolean deleted = new AtomicBoolean();
 
     /** A lease of one second is lost as soon as the command has printed something. */
     private final AtomicLong ttl = new AtomicLong(1);
 
-    private final CannedServer server = new CannedServer(new Leases());
+    private final CannedServer server = new CannedServer(new Leases(), new Keys(), new Deletions());
     private final EtcdctlRun etcdctl = new EtcdctlRun(server.endpoint());
 
     @AfterEach
@@ -40,7 +47,6 @@ class LockCommandTest {
 
     @Test
     void the_command_and_what_it_has_started_are_stopped_when_the_lock_is_lost() {
-        server.reply("v3lockpb.Lock/Lock", LockResponse.newBuilder().setKey(KEY).build());
 
         // The test would wait for the second program, which has the same output.
         int code = etcdctl.run("lock", "name", "--", "sh", "-c", "sleep 60 & echo started; wait");
@@ -54,8 +60,7 @@ class LockCommandTest {
     @Test
     void the_command_is_stopped_when_somebody_deletes_the_key() {
         ttl.set(60);
-        server.reply("v3lockpb.Lock/Lock", LockResponse.newBuilder().setKey(KEY).build());
-        server.reply("KV/Range", RangeResponse.getDefaultInstance());
+        deleted.set(true);
 
         int code = etcdctl.run("lock", "name", "--", "sleep", "60");
 
@@ -67,29 +72,84 @@ class LockCommandTest {
     @Test
     void the_exit_code_of_the_command_is_passed_on_and_the_lock_released() {
         ttl.set(60);
-        server.reply("v3lockpb.Lock/Lock", LockResponse.newBuilder().setKey(KEY).build());
 
-        int code = etcdctl.run("lock", "name", "--", "sh", "-c", "echo $ETCD_LOCK_KEY; exit 7");
+        int code =
+                etcdctl.run(
+                        "lock",
+                        "name",
+                        "--",
+                        "sh",
+                        "-c",
+                        "echo $ETCD_LOCK_KEY $ETCD_LOCK_REV; exit 7");
 
         assertThat(code).isEqualTo(7);
-        assertThat(etcdctl.out()).isEqualTo("name/1\n");
+        assertThat(etcdctl.out()).isEqualTo("name/1 9\n");
         assertThat(revoked).isTrue();
     }
 
     @Test
-    void a_leader_is_shown_and_ends_with_its_session() {
-        server.reply(
-                "v3electionpb.Election/Campaign",
-                CampaignResponse.newBuilder()
-                        .setLeader(LeaderKey.newBuilder().setKey(KEY))
-                        .build());
-        KeyValue leader =
-                KeyValue.newBuilder().setKey(KEY).setValue(ByteString.copyFromUtf8("me")).build();
-        server.reply("KV/Range", RangeResponse.newBuilder().addKvs(leader).build());
+    void releasing_the_lock_is_not_reported_as_a_loss() {
+        ttl.set(60);
 
+        assertThat(etcdctl.run("lock", "name", "--on-lost=continue", "true")).isZero();
+        assertThat(etcdctl.err()).isEmpty();
+    }
+
+    @Test
+    void a_leader_is_shown_and_ends_with_its_session() {
         assertThat(etcdctl.run("elect", "name", "me")).isEqualTo(1);
         assertThat(etcdctl.out()).isEqualTo("name/1\nme\n");
         assertThat(etcdctl.err()).isEqualTo("Error: elect: session expired\n");
+    }
+
+    /** The key is created at revision 5 and is the oldest. Later txns find revision 9. */
+    private static final class Keys extends KVImplBase {
+        private volatile RangeResponse queue = RangeResponse.getDefaultInstance();
+
+        @Override
+        public void txn(TxnRequest request, StreamObserver<TxnResponse> to) {
+            var response = TxnResponse.newBuilder().setSucceeded(true);
+            if (request.getSuccess(0).hasRequestPut()) {
+                PutRequest put = request.getSuccess(0).getRequestPut();
+                var key = KeyValue.newBuilder().setKey(put.getKey()).setValue(put.getValue());
+                queue = RangeResponse.newBuilder().addKvs(key).build();
+                response.getHeaderBuilder().setRevision(5);
+                response.addResponsesBuilder();
+                response.addResponsesBuilder().setResponseRange(queue);
+            } else {
+                response.getHeaderBuilder().setRevision(9);
+                response.addResponsesBuilder().setResponseTxn(TxnResponse.getDefaultInstance());
+            }
+            to.onNext(response.build());
+            to.onCompleted();
+        }
+
+        @Override
+        public void range(RangeRequest request, StreamObserver<RangeResponse> to) {
+            to.onNext(queue);
+            to.onCompleted();
+        }
+    }
+
+    private final class Deletions extends WatchImplBase {
+        @Override
+        public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> to) {
+            if (deleted.get()) {
+                var key = KeyValue.newBuilder().setKey(KEY).setModRevision(10);
+                var event = Event.newBuilder().setType(Event.EventType.DELETE).setKv(key);
+                to.onNext(WatchResponse.newBuilder().addEvents(event).build());
+            }
+            return new StreamObserver<>() {
+                @Override
+                public void onNext(WatchRequest request) {}
+
+                @Override
+                public void onError(Throwable failure) {}
+
+                @Override
+                public void onCompleted() {}
+            };
+        }
     }
 
     private final class Leases extends LeaseImplBase {

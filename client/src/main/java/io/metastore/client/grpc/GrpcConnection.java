@@ -50,15 +50,15 @@ public final class GrpcConnection implements Connection {
     private static final Metadata.Key<String> HAS_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final ManagedChannel channel;
-    private final io.grpc.Channel requiringLeader;
+    private final Runnable disconnect;
+    private final io.grpc.Channel channel;
     private final Duration timeout;
     private final Calls calls;
 
     /** Connects in the background. */
     public GrpcConnection(ConnectionOptions options) {
         timeout = options.timeout();
-        channel =
+        ManagedChannel own =
                 Grpc.newChannelBuilder(
                                 EndpointResolverProvider.target(options.endpoints()),
                                 credentials(options))
@@ -67,24 +67,37 @@ public final class GrpcConnection implements Connection {
                         .keepAliveTimeout(CHECK_MAX.toSeconds(), TimeUnit.SECONDS)
                         .maxInboundMessageSize(Integer.MAX_VALUE)
                         .build();
+        disconnect = own::shutdownNow;
         Metadata headers = new Metadata();
         headers.put(HAS_LEADER, "true");
-        requiringLeader =
+        channel =
                 ClientInterceptors.intercept(
-                        channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+                        own, MetadataUtils.newAttachHeadersInterceptor(headers));
         calls =
                 new Calls(
-                        requiringLeader,
+                        channel,
                         timeout,
                         options.user()
                                 .map(
                                         user ->
                                                 new SignIn(
-                                                        channel,
+                                                        own,
                                                         user,
                                                         timeout.toNanos(),
                                                         System::nanoTime))
                                 .orElse(null));
+    }
+
+    /**
+     * Uses a channel of the application as it is, and leaves it open.
+     *
+     * @param timeout how long a request may take
+     */
+    public GrpcConnection(io.grpc.Channel channel, Duration timeout) {
+        this.timeout = timeout;
+        disconnect = () -> {};
+        this.channel = channel;
+        calls = new Calls(channel, timeout, null);
     }
 
     private static ChannelCredentials credentials(ConnectionOptions options) {
@@ -147,7 +160,7 @@ public final class GrpcConnection implements Connection {
         CompletableFuture<LeaseKeepAliveResponse> response = new CompletableFuture<>();
         StreamObserver<LeaseKeepAliveRequest> requests =
                 ClientCalls.asyncBidiStreamingCall(
-                        requiringLeader.newCall(
+                        channel.newCall(
                                 LeaseGrpc.getLeaseKeepAliveMethod(),
                                 calls.options()
                                         .withDeadlineAfter(
@@ -179,13 +192,13 @@ public final class GrpcConnection implements Connection {
     @Override
     public Watch watch(Range range, long fromRevision, WatchListener listener) {
         return GrpcWatch.open(
-                requiringLeader.newCall(WatchGrpc.getWatchMethod(), calls.options()),
+                channel.newCall(WatchGrpc.getWatchMethod(), calls.options()),
                 Requests.watch(range, fromRevision),
                 listener);
     }
 
     @Override
     public void close() {
-        channel.shutdownNow();
+        disconnect.run();
     }
 }

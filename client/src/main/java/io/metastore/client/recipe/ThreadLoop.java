@@ -1,6 +1,5 @@
 package io.metastore.client.recipe;
 
-import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -9,8 +8,6 @@ import java.util.concurrent.TimeUnit;
 
 /** A loop with a thread of its own. */
 public final class ThreadLoop implements Loop, AutoCloseable {
-    private static final Logger LOG = System.getLogger("io.metastore.client");
-
     private final ScheduledThreadPoolExecutor thread;
 
     public ThreadLoop(String name) {
@@ -36,7 +33,8 @@ public final class ThreadLoop implements Loop, AutoCloseable {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.log(Level.ERROR, "a task of the client has failed", e);
+            System.getLogger("io.metastore.client")
+                    .log(Level.ERROR, "a task of the client has failed", e);
         }
     }
 

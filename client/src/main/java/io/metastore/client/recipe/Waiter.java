@@ -63,8 +63,9 @@ public final class Waiter implements ResumingWatch.Listener {
 
     /** Harmless to repeat: if the first attempt has put the key, the second one finds it. */
     private void enter() {
+        Range oldest = queue().withOrder(Order.OLDEST_FIRST);
         Txn txn =
-                Txn.of(new Put(key, wish.proposal(), wish.lease()))
+                Txn.of(new Put(key, wish.proposal(), wish.lease()), oldest)
                         .when(Condition.absent(key))
                         .orElse(Range.key(key));
         repeat(txn)
@@ -73,12 +74,25 @@ public final class Waiter implements ResumingWatch.Listener {
                             if (failure != null) {
                                 notEntered(failure);
                             } else if (answer.succeeded()) {
-                                createRevision = answer.revision();
-                                look();
+                                entered(answer);
                             } else {
                                 found(answer.range(0).first());
                             }
                         });
+    }
+
+    private Range queue() {
+        return Range.prefix(QueueKeys.prefix(wish.name())).withLimit(1);
+    }
+
+    /** A free name takes one request. */
+    private void entered(TxnAnswer response) {
+        createRevision = response.revision();
+        if (!stopped && response.range(1).first().filter(kv -> kv.key().equals(key)).isPresent()) {
+            turn.complete(new Turn(key, createRevision));
+        } else {
+            look();
+        }
     }
 
     private void notEntered(Throwable failure) {
@@ -118,11 +132,7 @@ public final class Waiter implements ResumingWatch.Listener {
             leave();
             return;
         }
-        Range older =
-                Range.prefix(QueueKeys.prefix(wish.name()))
-                        .withOrder(Order.NEWEST_FIRST)
-                        .withLimit(1)
-                        .createdUntil(createRevision - 1);
+        Range older = queue().withOrder(Order.NEWEST_FIRST).createdUntil(createRevision - 1);
         repeat(Txn.of(Range.key(key), older))
                 .whenComplete(
                         (answer, failure) -> {

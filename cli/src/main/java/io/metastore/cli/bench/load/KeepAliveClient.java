@@ -1,6 +1,7 @@
 package io.metastore.cli.bench.load;
 
 import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveResponse;
@@ -8,6 +9,7 @@ import io.metastore.cli.bench.report.Series;
 import io.metastore.cli.bench.run.Attempt;
 import io.metastore.cli.bench.run.Operation;
 import io.metastore.cli.tool.connection.Connection;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Renews a single lease on its own stream, which is reopened after a failure. */
@@ -26,40 +28,63 @@ final class KeepAliveClient implements Operation {
     @Override
     public void start(Attempt attempt) {
         Stream open = stream;
-        if (open == null || open.isBroken()) {
+        if (open == null || open.broken) {
             open = new Stream();
-            open.open(LeaseGrpc.newStub(connection.channel())::leaseKeepAlive);
             stream = open;
         }
-        open.send(attempt, request);
+        open.send(attempt);
     }
 
-    private final class Stream
-            extends ClientStream<LeaseKeepAliveRequest, LeaseKeepAliveResponse, Attempt> {
+    /** The client's thread sends requests, and the network thread receives responses. */
+    private final class Stream implements StreamObserver<LeaseKeepAliveResponse> {
+        private final AtomicReference<@Nullable Attempt> waiting = new AtomicReference<>();
+        private volatile boolean broken;
+        private final StreamObserver<LeaseKeepAliveRequest> requests =
+                LeaseGrpc.newStub(connection.channel()).leaseKeepAlive(this);
+
+        void send(Attempt attempt) {
+            waiting.set(attempt);
+            requests.onNext(request);
+            if (broken) {
+                // The stream broke before the attempt waited.
+                onCompleted();
+            }
+        }
+
         @Override
         public void onNext(LeaseKeepAliveResponse response) {
-            Attempt attempt = answered();
-            if (attempt == null) {
+            if (response.getTTL() <= 0) {
+                fail(
+                        Status.NOT_FOUND
+                                .withDescription("the lease has expired")
+                                .asRuntimeException());
                 return;
             }
-            if (response.getTTL() > 0) {
+            Attempt attempt = waiting.getAndSet(null);
+            if (attempt != null) {
                 attempt.succeeded(renewals);
-            } else {
-                Status expired = Status.NOT_FOUND.withDescription("the lease has expired");
-                attempt.failed(renewals, expired.asRuntimeException());
             }
         }
 
         @Override
-        void failed(Attempt attempt, Throwable failure) {
-            attempt.failed(renewals, failure);
+        public void onError(Throwable failure) {
+            broken = true;
+            fail(failure);
         }
 
         @Override
-        Throwable ended() {
-            return Status.UNAVAILABLE
-                    .withDescription("the stream of keepalives ended")
-                    .asRuntimeException();
+        public void onCompleted() {
+            onError(
+                    Status.UNAVAILABLE
+                            .withDescription("the stream of keepalives ended")
+                            .asRuntimeException());
+        }
+
+        private void fail(Throwable failure) {
+            Attempt attempt = waiting.getAndSet(null);
+            if (attempt != null) {
+                attempt.failed(renewals, failure);
+            }
         }
     }
 }

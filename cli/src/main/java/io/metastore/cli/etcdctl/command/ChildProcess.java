@@ -54,6 +54,10 @@ public final class ChildProcess {
         return process.onExit().thenApply(Process::exitValue);
     }
 
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
     /** Waits for the end and returns the exit code. */
     public int await() {
         if (!inheritsOutput) {

@@ -14,6 +14,9 @@ import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.tool.connection.ClusterConnection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.client.MetaStore;
+import io.metastore.client.grpc.GrpcConnection;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -116,6 +119,11 @@ public final class Client implements AutoCloseable {
     /** A stub for streams that end when the member loses its leader. */
     public <S extends AbstractStub<S>> S stubWithLeader(Function<Channel, S> type) {
         return type.apply(with(channel, HAS_LEADER, "true")).withWaitForReady();
+    }
+
+    /** For sessions and locks. Closing it leaves this connection open. */
+    public MetaStore store() {
+        return MetaStore.of(new GrpcConnection(channel, Duration.ofMillis(timeoutMillis)));
     }
 
     @Override

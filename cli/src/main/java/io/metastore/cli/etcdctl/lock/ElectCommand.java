@@ -1,19 +1,19 @@
 package io.metastore.cli.etcdctl.lock;
 
 import io.metastore.api.etcdserverpb.RangeResponse;
-import io.metastore.api.v3electionpb.CampaignRequest;
-import io.metastore.api.v3electionpb.CampaignResponse;
 import io.metastore.api.v3electionpb.ElectionGrpc;
 import io.metastore.api.v3electionpb.LeaderRequest;
 import io.metastore.api.v3electionpb.LeaderResponse;
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.command.Termination;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.kv.RangeAnswer;
+import io.metastore.client.Election;
+import io.metastore.client.Leadership;
+import io.metastore.client.kv.Bytes;
 import java.util.Iterator;
 import java.util.List;
 
@@ -66,21 +66,18 @@ public final class ElectCommand {
     }
 
     private static int campaign(Invocation call, String election, String proposal) {
-        try (Session session = Session.open(call.client(), TTL_SECONDS);
-                Termination termination = new Termination(call.terminal(), session::close)) {
-            CampaignRequest request =
-                    CampaignRequest.newBuilder()
-                            .setName(Numbers.bytes(election))
-                            .setLease(session.lease())
-                            .setValue(Numbers.bytes(proposal))
-                            .build();
-            CampaignResponse won =
-                    call.client().patientStub(ElectionGrpc::newBlockingStub).campaign(request);
-            termination.waited();
-            session.guard(won.getLeader().getKey());
-            LockCommand.show(call, won.getLeader().getKey());
-            session.lost().join();
-            throw new CommandFailure(ExitCodes.ERROR, "elect: session expired");
-        }
+        return Contender.run(
+                call,
+                election,
+                TTL_SECONDS,
+                contender -> {
+                    Leadership won =
+                            new Election(contender.session(), contender.name())
+                                    .campaign(Bytes.of(Numbers.bytes(proposal).toByteArray()));
+                    contender.termination().waited();
+                    contender.showKey();
+                    won.lost().toCompletableFuture().join();
+                    throw new CommandFailure(ExitCodes.ERROR, "elect: session expired");
+                });
     }
 }

@@ -1,27 +1,19 @@
 package io.metastore.cli.etcdctl.lock;
 
-import com.google.protobuf.ByteString;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.metastore.api.etcdserverpb.KVGrpc;
-import io.metastore.api.etcdserverpb.RangeRequest;
-import io.metastore.api.v3lockpb.LockGrpc;
-import io.metastore.api.v3lockpb.LockGrpc.LockBlockingStub;
-import io.metastore.api.v3lockpb.LockRequest;
-import io.metastore.api.v3lockpb.LockResponse;
 import io.metastore.cli.etcdctl.command.ChildProcess;
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.command.Termination;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.flags.Numbers;
-import io.metastore.cli.etcdctl.kv.RangeAnswer;
+import io.metastore.client.Held;
+import io.metastore.client.Mutex;
+import io.metastore.client.kv.Txn;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 
 /** Holds a lock, either until it is interrupted or while a program runs. */
 public final class LockCommand {
@@ -63,74 +55,53 @@ public final class LockCommand {
         if (!Set.of(STOP, "continue").contains(call.arguments().text(ON_LOST))) {
             throw CommandFailure.arguments("--on-lost can be stop or continue");
         }
-        try (Session session = Session.open(call.client(), call.arguments().number("ttl"));
-                Termination termination = new Termination(call.terminal(), session::close)) {
-            LockRequest request =
-                    LockRequest.newBuilder()
-                            .setName(Numbers.bytes(words.get(0)))
-                            .setLease(session.lease())
-                            .build();
-            LockResponse lock = lock(call, request);
-            termination.waited();
-            session.guard(lock.getKey());
-            return words.size() == 1
-                    ? hold(call, session, lock.getKey())
-                    : runCommand(call, session, termination, lock);
-        }
+        return Contender.run(call, words.get(0), call.arguments().number("ttl"), LockCommand::hold);
     }
 
-    private static LockResponse lock(Invocation call, LockRequest request) {
-        LockBlockingStub locks = call.client().patientStub(LockGrpc::newBlockingStub);
-        long waitMillis = call.arguments().duration(WAIT).toMillis();
-        if (waitMillis <= 0) {
-            return locks.lock(request);
+    private static int hold(Contender contender) throws InterruptedException {
+        Held lock = lock(contender.call(), new Mutex(contender.session(), contender.name()));
+        contender.termination().waited();
+        if (contender.call().arguments().words().size() > 1) {
+            return runCommand(contender, lock);
         }
-        try {
-            return locks.withDeadlineAfter(waitMillis, TimeUnit.MILLISECONDS).lock(request);
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED) {
-                throw e;
-            }
-            throw new CommandFailure(
-                    ExitCodes.ERROR,
-                    "another client still has the lock after " + call.arguments().text(WAIT));
-        }
-    }
-
-    private static int hold(Invocation call, Session session, ByteString key) {
-        show(call, key);
-        session.lost().join();
+        contender.showKey();
+        lock.lost().toCompletableFuture().join();
         throw new CommandFailure(ExitCodes.ERROR, "session expired");
     }
 
-    /** Prints the key that stands for the lock or the leadership. */
-    static void show(Invocation call, ByteString key) {
-        var request = RangeRequest.newBuilder().setKey(key).build();
-        call.print(new RangeAnswer(call.client().stub(KVGrpc::newBlockingStub).range(request)));
+    private static Held lock(Invocation call, Mutex mutex) throws InterruptedException {
+        Duration wait = call.arguments().duration(WAIT);
+        if (wait.toMillis() <= 0) {
+            return mutex.lock();
+        }
+        String late = "another client still has the lock after " + call.arguments().text(WAIT);
+        return mutex.tryLock(wait).orElseThrow(() -> new CommandFailure(ExitCodes.ERROR, late));
     }
 
-    private static void warn(Invocation call) {
-        call.terminal()
-                .note("the lock was lost; another client may have it while the command runs");
+    /** The lock also ends when the session is closed after the command. */
+    private static void warn(Invocation call, ChildProcess process) {
+        if (process.isAlive()) {
+            call.terminal()
+                    .note("the lock was lost; another client may have it while the command runs");
+        }
     }
 
-    private static int runCommand(
-            Invocation call, Session session, Termination termination, LockResponse lock) {
+    private static int runCommand(Contender contender, Held lock) {
+        Invocation call = contender.call();
         List<String> words = call.arguments().words();
+        // As in etcdctl, this is a revision at which the lock was held, not that of its key.
+        long revision = lock.commit(Txn.of()).revision();
         Map<String, String> variables =
-                Map.of(
-                        "ETCD_LOCK_KEY",
-                        lock.getKey().toStringUtf8(),
-                        "ETCD_LOCK_REV",
-                        Long.toString(lock.getHeader().getRevision()));
+                Map.of("ETCD_LOCK_KEY", contender.key(), "ETCD_LOCK_REV", Long.toString(revision));
+        CompletableFuture<Void> lost = lock.lost().toCompletableFuture();
         ChildProcess process =
                 ChildProcess.start(words.subList(1, words.size()), variables, call.terminal());
         // When the session ends, another client gets the lock.
-        termination.first(process::stop);
+        contender.termination().first(process::stop);
         boolean stops = call.arguments().text(ON_LOST).equals(STOP);
-        var stopped = session.lost().thenRun(stops ? process::stop : () -> warn(call));
+        var stopped = lost.thenRun(stops ? process::stop : () -> warn(call, process));
         int code = process.await();
-        if (stops && session.lost().isDone()) {
+        if (stops && lost.isDone()) {
             stopped.join();
             throw new CommandFailure(
                     ExitCodes.ERROR, "the lock was lost, and the command was stopped");
