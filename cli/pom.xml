@@ -60,6 +60,11 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -90,6 +95,8 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <!-- Never loaded, and each library makes a short command slower. -->
+              <excludeArtifactIds>annotations,animal-sniffer-annotations,error_prone_annotations,j2objc-annotations,jspecify,jsr305,netty-codec-socks,netty-handler-proxy,proto-google-common-protos</excludeArtifactIds>
               <sort>true</sort>
               <outputFile>${project.build.directory}/generated-resources/io/metastore/cli/libraries.txt</outputFile>
             </configuration>

@@ -37,7 +37,7 @@ trap 'rm -rf "$work"' EXIT
 tar -C "$work" --strip-components=1 -xzf "$archive"
 mv "$work/lib" "$work/metastore-service"
 # Only the launcher uses them.
-rm -f "$work"/metastore-service/{tools.jar,metastore.tools.aot}
+rm -f "$work"/metastore-service/{tools.jar,tools.words,metastore.tools.aot}
 epoch=$(stat -c %Y "$work/metastore-service/quarkus-run.jar")
 java=$work/jre/bin/java
 

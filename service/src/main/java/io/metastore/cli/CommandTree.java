@@ -12,11 +12,9 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.text.NearestName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -26,9 +24,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** All commands. As in etcd, the server starts if the first argument is a flag. */
 final class CommandTree {
-    private static final Set<String> VERSION = Set.of("--version", "-version", "-V");
-    private static final Set<String> HELP = Set.of("--help", "-help", "-h");
-
     private static final List<String> NAMES =
             List.of(
                     ServerCommand.NAME,
@@ -61,7 +56,7 @@ final class CommandTree {
 
     /** Runs a command and returns its exit code. */
     int run(List<String> arguments) {
-        List<String> command = normalised(arguments);
+        List<String> command = Dispatch.normalised(arguments);
         if (command.get(0).equals(ServerCommand.NAME)) {
             // A member starts noticeably faster without the classes of the other commands.
             return serve(command.subList(1, command.size()));
@@ -107,30 +102,6 @@ final class CommandTree {
             case "bench" -> BenchCommand.tree(tools, environment);
             default -> ToolCommands.create(name, tools, environment);
         };
-    }
-
-    private static List<String> normalised(List<String> arguments) {
-        if (arguments.isEmpty()) {
-            return List.of("--help");
-        }
-        String first = arguments.get(0);
-        if (first.equals("help")) {
-            List<String> command = new ArrayList<>(arguments.subList(1, arguments.size()));
-            command.add("--help");
-            return command;
-        }
-        if (HELP.contains(first)) {
-            return List.of("--help");
-        }
-        if (VERSION.contains(first)) {
-            return List.of("version");
-        }
-        if (!first.startsWith("-")) {
-            return arguments;
-        }
-        List<String> server = new ArrayList<>(List.of(ServerCommand.NAME));
-        server.addAll(arguments);
-        return server;
     }
 
     private static int usage(Console console, ParameterException wrong) {

@@ -15,17 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** The entry point of the program. */
 @QuarkusMain
 public final class Main {
-    /** Commands that etcdctl has too, but with less than they do here. */
-    private static final Set<String> OF_THIS_PROGRAM =
-            Set.of("version", "endpoint", "member", "snapshot");
-
-    private static final Set<String> CHECKS_OF_CLUSTERS = Set.of("perf", "datascale");
-
     private Main() {}
 
     /** Runs one command and ends the process with its exit code. */
@@ -48,8 +41,10 @@ public final class Main {
         String context = Contexts.takeName(given);
         List<String> command = LeadingFlags.moved(given);
         Map<String, String> environment =
-                isServer(command) ? System.getenv() : Contexts.addTo(System.getenv(), context);
-        if (isOfEtcdctl(command)) {
+                Dispatch.isServer(command)
+                        ? System.getenv()
+                        : Contexts.addTo(System.getenv(), context);
+        if (Dispatch.isOfEtcdctl(command)) {
             // Without the other commands, a short request takes much less time.
             return etcdctl(program, environment, given);
         }
@@ -75,30 +70,9 @@ public final class Main {
         return new Etcdctl(program, Terminal.ofProcess(environment)).run(command);
     }
 
-    private static boolean isServer(List<String> command) {
-        return command.isEmpty()
-                || command.get(0).equals("server")
-                || command.get(0).startsWith("-");
-    }
-
     /** The name by which the launcher was called. */
     private static String program() {
         String path = System.getProperty("io.metastore.command", "metastore");
         return path.substring(path.lastIndexOf('/') + 1);
-    }
-
-    /** Whether the command is one of etcdctl's, with or without {@code help} before it. */
-    private static boolean isOfEtcdctl(List<String> arguments) {
-        int name = !arguments.isEmpty() && arguments.get(0).equals("help") ? 1 : 0;
-        if (arguments.size() <= name) {
-            return false;
-        }
-        // With anything else, it checks a data directory.
-        boolean checksCluster =
-                arguments.size() > name + 1 && CHECKS_OF_CLUSTERS.contains(arguments.get(name + 1));
-        String command = arguments.get(name);
-        return command.equals("check")
-                ? checksCluster
-                : !OF_THIS_PROGRAM.contains(command) && Etcdctl.hasCommand(command);
     }
 }

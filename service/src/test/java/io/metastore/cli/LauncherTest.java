@@ -45,6 +45,7 @@ class LauncherTest {
         Files.copy(Path.of("..", "metastore"), root.resolve("metastore"));
         app = Files.createDirectories(root.resolve("service/target/quarkus-app"));
         Files.createFile(app.resolve("quarkus-run.jar"));
+        Files.writeString(app.resolve("tools.words"), Dispatch.launcherWords());
         javaHome = Files.createDirectories(root.resolve("java"));
         release(BUILD);
         Path java = Files.createDirectory(javaHome.resolve("bin")).resolve("java");
@@ -95,7 +96,7 @@ class LauncherTest {
         archiveOf(BUILD, "metastore.jsa");
         String archive = "-XX:SharedArchiveFile=" + app.toRealPath().resolve("metastore.jsa ");
         assertThat(calls("server", "--name", "a b")).hasSize(1);
-        assertThat(calls("version")).hasSize(2).allMatch(call -> call.contains(archive));
+        assertThat(calls("check")).hasSize(2).allMatch(call -> call.contains(archive));
         assertThat(said).isEmpty();
     }
 
@@ -149,6 +150,12 @@ class LauncherTest {
             })
     void flags_without_a_command_start_a_member(String flags) throws Exception {
         assertThat(calls(flags.split(" ", -1))).last().asString().contains("jvm.options", "-jar");
+    }
+
+    @Test
+    void without_the_words_of_the_build_every_command_has_all_libraries() throws Exception {
+        Files.delete(app.resolve("tools.words"));
+        assertThat(calls("get", "a")).singleElement().asString().endsWith("quarkus-run.jar get a");
     }
 
     @Test

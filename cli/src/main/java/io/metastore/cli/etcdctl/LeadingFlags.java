@@ -1,6 +1,7 @@
 package io.metastore.cli.etcdctl;
 
 import io.metastore.cli.etcdctl.command.Command;
+import io.metastore.cli.etcdctl.context.Contexts;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.output.Output;
 import java.util.ArrayList;
@@ -26,6 +27,20 @@ public final class LeadingFlags {
         List<String> moved = new ArrayList<>(arguments.subList(end, arguments.size()));
         moved.addAll(arguments.subList(0, end));
         return moved;
+    }
+
+    /** Each way to write these flags, apart from an equals sign and a value behind it. */
+    public static List<String> spellings(boolean withValue) {
+        List<String> all = new ArrayList<>();
+        for (Flag flag : Command.globalFlags()) {
+            all.addAll(List.of("--" + flag.name(), "-" + flag.letter()));
+        }
+        Output.FORMATS.forEach(format -> all.add("-w" + format));
+        all.removeIf(word -> word.endsWith(" ") || takesNext(word) != withValue);
+        if (withValue) {
+            all.add(Contexts.FLAG);
+        }
+        return all;
     }
 
     /**

@@ -1,18 +1,22 @@
 package io.metastore.cli.archive;
 
+import io.metastore.cli.Dispatch;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 
 /**
@@ -21,25 +25,46 @@ import java.util.zip.ZipEntry;
  * the two hundred libraries of a member, this took a third of the time of a short command.
  */
 final class ToolLibraries {
-    private static final Pattern NEEDED =
-            Pattern.compile(
-                    "(.*[./])?(metastore-(service|api|client|common|cli)|bcp(kix|rov)-jdk18on|bcutil-jdk18on"
-                            + "|failureaccess|guava|grpc-(api|context|core|netty|protobuf"
-                            + "|protobuf-lite|stub|util)|gson|jackson-(annotations|core|databind)"
-                            + "|netty-(buffer|codec|codec-http|codec-http2|common|handler|resolver"
-                            + "|transport|transport-native-unix-common)|jspecify|perfmark-api|picocli"
-                            + "|protobuf-java|snakeyaml)-[0-9][^/]*\\.jar");
+    /** The dependencies of the module {@code cli}, as Maven lists them. */
+    private static final String DECLARED = "/io/metastore/cli/libraries.txt";
 
     private ToolLibraries() {}
 
-    /** Whether commands need this JAR of the program. */
-    static boolean contain(String jar) {
-        return NEEDED.matcher(jar).matches();
+    /**
+     * The part of the program's class path that commands need: its own JAR, and the declared ones.
+     */
+    static List<String> among(List<String> classPath) throws IOException {
+        Set<String> declared = declared();
+        return classPath.stream()
+                .filter(jar -> jar.startsWith("app/") || declared.contains(withoutVersion(jar)))
+                .toList();
+    }
+
+    /** The module and its libraries, each as {@code GROUP.ARTIFACT}. */
+    static Set<String> declared() throws IOException {
+        Set<String> declared = new HashSet<>(Set.of("io.metastore.metastore-cli"));
+        try (InputStream list =
+                Objects.requireNonNull(ToolLibraries.class.getResourceAsStream(DECLARED))) {
+            for (String line :
+                    new String(list.readAllBytes(), StandardCharsets.UTF_8).split("\n", -1)) {
+                // group:artifact:type:version:scope
+                String[] parts = line.strip().split(":", -1);
+                if (parts.length > 2) {
+                    declared.add(parts[0] + "." + parts[1]);
+                }
+            }
+        }
+        return declared;
+    }
+
+    /** Quarkus names a library {@code lib/FOLDER/GROUP.ARTIFACT-VERSION.jar}. */
+    private static String withoutVersion(String jar) {
+        return jar.substring(jar.lastIndexOf('/') + 1).replaceFirst("-[0-9].*", "");
     }
 
     /**
-     * Writes {@code tools.jar}. For the same program, the file is always the same, because class
-     * archives depend on its time.
+     * Writes {@code tools.jar}, and {@code tools.words} for the launcher. For the same program, the
+     * JAR is always the same, because class archives depend on its time.
      *
      * @param program {@code quarkus-run.jar}
      */
@@ -50,9 +75,7 @@ final class ToolLibraries {
         }
         List<String> all =
                 Arrays.asList(attributes.getValue(Attributes.Name.CLASS_PATH).split(" "));
-        attributes.put(
-                Attributes.Name.CLASS_PATH,
-                all.stream().filter(ToolLibraries::contain).collect(Collectors.joining(" ")));
+        attributes.put(Attributes.Name.CLASS_PATH, String.join(" ", among(all)));
         attributes.put(Attributes.Name.MAIN_CLASS, "io.metastore.cli.Main");
         var manifest = new Manifest();
         manifest.getMainAttributes().putAll(attributes);
@@ -66,5 +89,8 @@ final class ToolLibraries {
         }
         Files.setLastModifiedTime(unfinished, Files.getLastModifiedTime(program));
         Files.move(unfinished, program.resolveSibling("tools.jar"), StandardCopyOption.ATOMIC_MOVE);
+        Files.writeString(unfinished, Dispatch.launcherWords());
+        Files.move(
+                unfinished, program.resolveSibling("tools.words"), StandardCopyOption.ATOMIC_MOVE);
     }
 }

@@ -44,7 +44,11 @@ final class ClassArchiveTest {
         assertThat(temporary).isEmptyDirectory();
         assertThat(directory.toFile().list())
                 .containsExactlyInAnyOrder(
-                        "metastore.archive.lock", "program.jar", "temporary", "tools.jar");
+                        "metastore.archive.lock",
+                        "program.jar",
+                        "temporary",
+                        "tools.jar",
+                        "tools.words");
     }
 
     private static void awaitMember(Path temporary) throws Exception {

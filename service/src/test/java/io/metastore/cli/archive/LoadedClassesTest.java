@@ -14,6 +14,7 @@ import io.metastore.tls.issue.CertificateAuthority;
 import io.metastore.tls.issue.CertificateProfile;
 import io.metastore.tls.issue.PemFiles;
 import java.io.File;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -112,9 +114,10 @@ class LoadedClassesTest {
     }
 
     /** The same libraries as in the program. */
-    private static String classPath() {
+    private static String classPath() throws IOException {
+        Set<String> declared = ToolLibraries.declared();
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !entry.endsWith(".jar") || ToolLibraries.contain(entry))
+                .filter(entry -> entry.contains("/target/") || isAmong(entry, declared))
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
@@ -124,5 +127,11 @@ class LoadedClassesTest {
             to.onNext(RangeResponse.getDefaultInstance());
             to.onCompleted();
         }
+    }
+
+    /** In a Maven repository, a JAR is in the folder GROUP/ARTIFACT/VERSION. */
+    private static boolean isAmong(String jar, Set<String> libraries) {
+        String folder = Path.of(jar).resolve("../..").normalize().toString().replace('/', '.');
+        return libraries.stream().anyMatch(library -> folder.endsWith("." + library));
     }
 }

@@ -2,68 +2,25 @@ package io.metastore.cli.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.Dependency;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
-import com.tngtech.archunit.junit.AnalyzeClasses;
-import com.tngtech.archunit.junit.ArchTest;
-import java.security.CodeSource;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.TreeSet;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
-/** A missing library would only be noticed by the user of the command that needs it. */
-@AnalyzeClasses(packages = "io.metastore", importOptions = DoNotIncludeTests.class)
-final class ToolLibrariesTest {
-    /** The launcher gives snapshots the whole program. */
-    private static final Set<String> NOT_NEEDED =
-            Set.of("io.metastore.cli.tool.snapshot", "io.metastore.s3");
+class ToolLibrariesTest {
+    @Test
+    void commands_have_the_program_and_what_their_module_declares() throws IOException {
+        String program = "app/metastore-service-1.0.jar";
+        String commands = "lib/main/io.metastore.metastore-cli-1.0-SNAPSHOT.jar";
+        String indirect = "lib/main/org.bouncycastle.bcprov-jdk18on-1.84.jar";
+        List<String> all =
+                List.of(
+                        "quarkus/generated-bytecode.jar",
+                        program,
+                        commands,
+                        "lib/main/org.rocksdb.rocksdbjni-11.1.2.jar",
+                        "lib/main/io.netty.netty-codec-dns-4.1.133.Final.jar",
+                        indirect);
 
-    @ArchTest
-    static void commands_have_all_libraries_that_they_call(JavaClasses classes) throws Exception {
-        Set<JavaClass> reached = new HashSet<>();
-        Deque<JavaClass> next = new ArrayDeque<>();
-        for (JavaClass command : classes) {
-            String name = command.getPackageName();
-            if (name.startsWith("io.metastore.cli.etcdctl")
-                    || name.equals("io.metastore.cli.tool.cluster")) {
-                next.add(command);
-            }
-        }
-        Set<String> missing = new TreeSet<>();
-        while (!next.isEmpty()) {
-            JavaClass current = next.remove();
-            if (!reached.add(current) || NOT_NEEDED.contains(current.getPackageName())) {
-                continue;
-            }
-            if (!current.getPackageName().startsWith("io.metastore")) {
-                String library = library(current);
-                if (library.endsWith(".jar") && !ToolLibraries.contain(library)) {
-                    missing.add(library);
-                }
-                continue;
-            }
-            current.getDirectDependenciesFromSelf().stream()
-                    .map(Dependency::getTargetClass)
-                    .map(JavaClass::getBaseComponentType)
-                    .forEach(next::add);
-        }
-        assertThat(reached).hasSizeGreaterThan(500);
-        assertThat(missing).isEmpty();
-    }
-
-    /** The path of the JAR; empty for classes of Java itself. */
-    private static String library(JavaClass type) throws ClassNotFoundException {
-        if (type.isPrimitive()) {
-            return "";
-        }
-        CodeSource source =
-                Class.forName(type.getName(), false, ToolLibraries.class.getClassLoader())
-                        .getProtectionDomain()
-                        .getCodeSource();
-        return source == null ? "" : source.getLocation().getPath();
+        assertThat(ToolLibraries.among(all)).containsExactly(program, commands, indirect);
     }
 }

@@ -19,7 +19,7 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
     /** The variable that names the context for one command. */
     private static final String VARIABLE = "METASTORE_CONTEXT";
 
-    private static final String FLAG = "--context";
+    public static final String FLAG = "--context";
 
     public Contexts {
         all = Collections.unmodifiableMap(new TreeMap<>(all));

@@ -21,7 +21,7 @@ public final class Output {
                             .or('w'),
                     Flag.bool("hex", "Print keys, values and IDs in hexadecimal."));
 
-    private static final Set<String> FORMATS =
+    public static final Set<String> FORMATS =
             Set.of("simple", "fields", "json", "protobuf", "table", "raw");
 
     private final Terminal terminal;

@@ -1,0 +1,89 @@
+package io.metastore.cli;
+
+import io.metastore.cli.etcdctl.Etcdctl;
+import io.metastore.cli.etcdctl.LeadingFlags;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Decides what the arguments run: a member, a command of etcdctl, or another tool. */
+public final class Dispatch {
+    private static final Set<String> VERSION = Set.of("--version", "-version", "-V");
+    private static final Set<String> HELP = Set.of("--help", "-help", "-h");
+
+    /** Commands that etcdctl has too, but with less than they do here. */
+    private static final Set<String> OF_THIS_PROGRAM =
+            Set.of("version", "endpoint", "member", "snapshot");
+
+    private static final Set<String> CHECKS_OF_CLUSTERS = Set.of("perf", "datascale");
+
+    /** Commands that open data directories or S3, or that measure. */
+    private static final Set<String> WITH_ALL_LIBRARIES = Set.of("snapshot", "check", "bench");
+
+    private Dispatch() {}
+
+    /**
+     * Variables for the launcher, which must choose the options and the class path of the JVM
+     * before this class can run. Each is a list of words with spaces around them.
+     */
+    public static String launcherWords() {
+        return variable("switches", LeadingFlags.spellings(false))
+                + variable("valued", LeadingFlags.spellings(true))
+                + variable("questions", Stream.concat(HELP.stream(), VERSION.stream()).toList())
+                + variable("whole", WITH_ALL_LIBRARIES)
+                + variable("measuring", Set.of("bench"));
+    }
+
+    private static String variable(String name, Collection<String> words) {
+        return name + "=' " + String.join(" ", new TreeSet<>(words)) + " '\n";
+    }
+
+    static boolean isServer(List<String> command) {
+        return command.isEmpty()
+                || command.get(0).equals("server")
+                || command.get(0).startsWith("-");
+    }
+
+    /** Whether the command is one of etcdctl's, with or without {@code help} before it. */
+    static boolean isOfEtcdctl(List<String> arguments) {
+        int name = !arguments.isEmpty() && arguments.get(0).equals("help") ? 1 : 0;
+        if (arguments.size() <= name) {
+            return false;
+        }
+        // With anything else, it checks a data directory.
+        boolean checksCluster =
+                arguments.size() > name + 1 && CHECKS_OF_CLUSTERS.contains(arguments.get(name + 1));
+        String command = arguments.get(name);
+        return command.equals("check")
+                ? checksCluster
+                : !OF_THIS_PROGRAM.contains(command) && Etcdctl.hasCommand(command);
+    }
+
+    /** The arguments with the name of the command first. */
+    static List<String> normalised(List<String> arguments) {
+        if (arguments.isEmpty()) {
+            return List.of("--help");
+        }
+        String first = arguments.get(0);
+        if (first.equals("help")) {
+            List<String> command = new ArrayList<>(arguments.subList(1, arguments.size()));
+            command.add("--help");
+            return command;
+        }
+        if (HELP.contains(first)) {
+            return List.of("--help");
+        }
+        if (VERSION.contains(first)) {
+            return List.of("version");
+        }
+        if (!first.startsWith("-")) {
+            return arguments;
+        }
+        List<String> server = new ArrayList<>(List.of(ServerCommand.NAME));
+        server.addAll(arguments);
+        return server;
+    }
+}
