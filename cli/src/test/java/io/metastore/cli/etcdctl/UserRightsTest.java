@@ -51,6 +51,9 @@ class UserRightsTest {
         "write app/ --prefix, 1",
         "read one, 0",
         "read one --prefix, 1",
+        "write app/k app/m, 0",
+        "write app/a --from-key, 1",
+        "read app/k one, 1",
         "eat one, 128",
     })
     void rights_come_from_all_permissions(String action, int code) {

@@ -1,12 +1,12 @@
 package io.metastore.cli.etcdctl.auth;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.RangeEnds;
 import io.metastore.api.authpb.Permission;
 import io.metastore.cli.etcdctl.flags.Arguments;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
-import io.metastore.cli.etcdctl.kv.KeyRange;
 import java.util.Comparator;
 import java.util.List;
 
@@ -39,7 +39,7 @@ record PermissionRange(ByteString key, ByteString end) {
             return new PermissionRange(key, Numbers.bytes(words.get(1)));
         }
         if (prefix) {
-            return new PermissionRange(key, KeyRange.prefixEnd(key));
+            return new PermissionRange(key, RangeEnds.ofPrefix(key));
         }
         return new PermissionRange(key, fromKey ? ZERO : ByteString.EMPTY);
     }

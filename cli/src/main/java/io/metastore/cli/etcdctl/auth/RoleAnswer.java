@@ -1,9 +1,9 @@
 package io.metastore.cli.etcdctl.auth;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.RangeEnds;
 import io.metastore.api.authpb.Permission;
 import io.metastore.api.etcdserverpb.AuthRoleGetResponse;
-import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.output.Answer;
 import io.metastore.cli.etcdctl.output.Lines;
 
@@ -45,7 +45,7 @@ record RoleAnswer(String role, AuthRoleGetResponse message) implements Answer {
                                 end.equals(OPEN)
                                         ? ByteString.copyFromUtf8("<open ended>")
                                         : end.concat(ByteString.copyFromUtf8(")")));
-        boolean isPrefix = !key.isEmpty() && KeyRange.prefixEnd(key).equals(end);
+        boolean isPrefix = !key.isEmpty() && RangeEnds.ofPrefix(key).equals(end);
         return isPrefix
                 ? shown.concat(ByteString.copyFromUtf8(" (prefix "))
                         .concat(key)

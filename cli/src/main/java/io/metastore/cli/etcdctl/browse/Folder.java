@@ -1,6 +1,7 @@
 package io.metastore.cli.etcdctl.browse;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.RangeEnds;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.etcdctl.command.Client;
 import io.metastore.cli.etcdctl.kv.KeyPages;
@@ -46,7 +47,7 @@ final class Folder {
             } else {
                 ByteString folder = key.getKey().substring(0, end);
                 receiver.accept(new Entry(prefix, folder.substring(prefix.size()), key));
-                keys.skipTo(KeyRange.prefixEnd(folder));
+                keys.skipTo(RangeEnds.ofPrefix(folder));
             }
         }
     }

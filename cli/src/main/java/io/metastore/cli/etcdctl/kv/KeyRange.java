@@ -1,6 +1,7 @@
 package io.metastore.cli.etcdctl.kv;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.RangeEnds;
 import io.metastore.cli.etcdctl.flags.Arguments;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.Numbers;
@@ -15,28 +16,14 @@ public record KeyRange(ByteString key, ByteString end) {
     /** As a key, it comes before all others; as a range end, it means all keys from the start. */
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
-    private static final int BYTE_MAX = 0xff;
-
     /** All keys with a prefix; every key for an empty prefix. */
     public static KeyRange prefix(ByteString prefix) {
-        return prefix.isEmpty() ? from(prefix) : new KeyRange(prefix, prefixEnd(prefix));
+        return prefix.isEmpty() ? from(prefix) : new KeyRange(prefix, RangeEnds.ofPrefix(prefix));
     }
 
     /** All keys from this one on. */
     public static KeyRange from(ByteString key) {
         return new KeyRange(key.isEmpty() ? ZERO : key, ZERO);
-    }
-
-    /** The first key after all keys with the prefix. */
-    public static ByteString prefixEnd(ByteString prefix) {
-        byte[] end = prefix.toByteArray();
-        for (int i = end.length - 1; i >= 0; i--) {
-            if (Byte.toUnsignedInt(end[i]) < BYTE_MAX) {
-                end[i]++;
-                return ByteString.copyFrom(end, 0, i + 1);
-            }
-        }
-        return ZERO;
     }
 
     /**

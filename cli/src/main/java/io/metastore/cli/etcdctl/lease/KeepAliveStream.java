@@ -13,13 +13,13 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Renews a lease, one request after the other. Used by one thread. */
-public final class KeepAliveStream implements AutoCloseable {
+final class KeepAliveStream implements AutoCloseable {
     private final BlockingQueue<Optional<LeaseKeepAliveResponse>> received =
             new LinkedBlockingQueue<>();
     private final StreamObserver<LeaseKeepAliveRequest> requests;
     private final LeaseKeepAliveRequest request;
 
-    public KeepAliveStream(Client client, long lease) {
+    KeepAliveStream(Client client, long lease) {
         requests = client.stubWithLeader(LeaseGrpc::newStub).leaseKeepAlive(new Receiver());
         request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
     }
@@ -30,7 +30,7 @@ public final class KeepAliveStream implements AutoCloseable {
      * @return the response; its TTL is 0 if the lease does not exist
      * @throws StatusRuntimeException if there is none in time
      */
-    public LeaseKeepAliveResponse renew(long timeoutMillis) {
+    LeaseKeepAliveResponse renew(long timeoutMillis) {
         requests.onNext(request);
         try {
             return Optional.ofNullable(received.poll(timeoutMillis, TimeUnit.MILLISECONDS))
