@@ -40,9 +40,15 @@ final class ToolTraining {
     }
 
     private static List<String> lines(TrainingMember member) {
+        // Without a program, the command would hold the lock for ever.
+        Stream<String> lock =
+                Stream.of("/bin/true")
+                        .filter(program -> Files.isExecutable(Path.of(program)))
+                        .map(program -> "lock foo " + program);
+        List<String> commands = Stream.concat(COMMANDS.stream(), lock).toList();
         return Stream.of(member.tlsClient(), member.plainClient())
                 .map(flags -> " " + String.join(" ", flags))
-                .flatMap(flags -> COMMANDS.stream().map(command -> command + flags))
+                .flatMap(flags -> commands.stream().map(command -> command + flags))
                 .toList();
     }
 }

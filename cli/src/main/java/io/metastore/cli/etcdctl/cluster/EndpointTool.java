@@ -163,7 +163,7 @@ public final class EndpointTool {
     private static <T> void print(ToolCall call, List<T> reports, Layout<T> layout) {
         call.print(
                 new EndpointAnswer<>(reports, layout).table(),
-                reports.stream().map(layout.json()).toList());
+                () -> reports.stream().map(layout.json()).toList());
     }
 
     private static MaintenanceBlockingStub maintenance(ToolCall call, Channel channel) {

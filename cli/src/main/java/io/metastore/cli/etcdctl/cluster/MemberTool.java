@@ -137,13 +137,17 @@ public final class MemberTool {
     private static void print(ToolCall call, MembersAnswer response) {
         if (call.isSimple() && !response.changed().isEmpty()) {
             call.context().console().print(response.changed() + "\n");
-            return;
+        } else {
+            call.print(response.rows(), () -> json(response));
         }
+    }
+
+    private static Map<String, @Nullable Object> json(MembersAnswer response) {
         Map<String, @Nullable Object> fields = GoJson.fields(response.message());
         if (fields.containsKey("member")) {
             // The new member comes last.
             fields.put("member", fields.remove("member"));
         }
-        call.print(response.rows(), fields);
+        return fields;
     }
 }

@@ -1,6 +1,5 @@
 package io.metastore.cli.etcdctl.cluster;
 
-import com.google.protobuf.Message;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
@@ -8,7 +7,6 @@ import io.metastore.api.etcdserverpb.Member;
 import io.metastore.cli.etcdctl.output.GoJson;
 import io.metastore.cli.tool.CommandGroup;
 import io.metastore.cli.tool.Endpoint;
-import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.MemberWithoutUrl;
 import io.metastore.cli.tool.OutputOptions;
 import io.metastore.cli.tool.TextTable;
@@ -17,12 +15,10 @@ import io.metastore.cli.tool.connection.ClusterConnection;
 import io.metastore.cli.tool.connection.Connection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.log.ControlCharacters;
-import java.math.BigInteger;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -94,36 +90,20 @@ final class ToolCall {
 
     /**
      * @param rows the headings, followed by the rows
-     * @param json a value that {@link GoJson} can write
+     * @param json creates a value for {@link GoJson}, which takes a while for the first message
      */
-    void print(List<List<String>> rows, Object json) {
+    void print(List<List<String>> rows, Supplier<Object> json) {
         String text =
                 switch (output.form()) {
                     case simple ->
                             rows.stream().skip(1).map(ToolCall::line).collect(Collectors.joining());
                     case table -> TextTable.of(rows, false);
-                    case json -> JsonText.line(plain(json));
+                    case json -> GoJson.plainLine(json.get());
                 };
         context().console().print(text);
     }
 
     private static String line(List<String> cells) {
         return ControlCharacters.escaped(String.join(", ", cells)) + "\n";
-    }
-
-    /** The fields are those of etcdctl, but texts are not escaped for HTML. */
-    private static Object plain(Object value) {
-        if (value instanceof Message message) {
-            return plain(GoJson.fields(message));
-        }
-        if (value instanceof Map<?, ?> fields) {
-            Map<Object, Object> object = new LinkedHashMap<>();
-            fields.forEach((name, field) -> object.put(name, plain(field)));
-            return object;
-        }
-        if (value instanceof List<?> list) {
-            return list.stream().map(ToolCall::plain).toList();
-        }
-        return value instanceof GoJson.Unsigned ? new BigInteger(value.toString()) : value;
     }
 }

@@ -20,10 +20,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GoJson {
     private final StringBuilder text = new StringBuilder();
-    private final boolean readable;
+    private final Style style;
 
-    private GoJson(boolean readable) {
-        this.readable = readable;
+    private enum Style {
+        GO,
+        READABLE,
+        PLAIN
+    }
+
+    private GoJson(Style style) {
+        this.style = style;
     }
 
     /**
@@ -32,7 +38,7 @@ public final class GoJson {
      * @param value a message, or maps, lists, strings, numbers, booleans, bytes and null
      */
     public static String line(@Nullable Object value) {
-        return new GoJson(false).toLine(value);
+        return new GoJson(Style.GO).toLine(value);
     }
 
     /**
@@ -40,7 +46,12 @@ public final class GoJson {
      * field whose name ends with 64.
      */
     public static String readableLine(@Nullable Object value) {
-        return ControlCharacters.escapedInLines(new GoJson(true).toLine(value));
+        return ControlCharacters.escapedInLines(new GoJson(Style.READABLE).toLine(value));
+    }
+
+    /** Like {@link #line}, but escapes only what JSON requires, as the other tools do. */
+    public static String plainLine(@Nullable Object value) {
+        return new GoJson(Style.PLAIN).toLine(value);
     }
 
     private String toLine(@Nullable Object value) {
@@ -115,7 +126,7 @@ public final class GoJson {
         while (entries.hasNext()) {
             Map.Entry<?, ?> entry = entries.next();
             String name = String.valueOf(entry.getKey());
-            if (readable && entry.getValue() instanceof ByteString bytes) {
+            if (style == Style.READABLE && entry.getValue() instanceof ByteString bytes) {
                 boolean valid = bytes.isValidUtf8();
                 quoted(valid ? name : name + "64");
                 text.append(':');
@@ -167,6 +178,10 @@ public final class GoJson {
     }
 
     private void unicode(int letter) {
-        text.append("\\u%04x".formatted(letter));
+        if (style != Style.PLAIN) {
+            text.append("\\u%04x".formatted(letter));
+        } else {
+            text.append(letter < ' ' ? "\\u%04X".formatted(letter) : Character.toString(letter));
+        }
     }
 }
