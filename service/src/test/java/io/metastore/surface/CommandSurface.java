@@ -39,7 +39,9 @@ final class CommandSurface {
     }
 
     private boolean goesToEtcdctl(List<String> words) {
-        return (Boolean) main.callStatic("isOfEtcdctl", words);
+        // This code also reads releases that decide in Main.
+        Internals dispatch = main.hasMethod("isOfEtcdctl") ? main : Internals.of("cli.Dispatch");
+        return (Boolean) dispatch.callStatic("isOfEtcdctl", words);
     }
 
     private void addEtcdctl(String program, Predicate<List<String>> reached) {
