@@ -67,6 +67,7 @@
     <metrics-core.version>4.2.30</metrics-core.version>
     <rocksdbjni.version>11.1.2</rocksdbjni.version>
     <aws-sdk.version>2.42.4</aws-sdk.version>
+    <tink.version>1.24.0</tink.version>
     <jetcd.version>0.8.5</jetcd.version>
     <preact.version>10.28.0</preact.version>
     <htm.version>3.1.1</htm.version>
@@ -223,6 +224,11 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>url-connection-client</artifactId>
         <version>${aws-sdk.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.crypto.tink</groupId>
+        <artifactId>tink</artifactId>
+        <version>${tink.version}</version>
       </dependency>
       <dependency>
         <groupId>io.etcd</groupId>

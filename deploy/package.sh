@@ -94,7 +94,7 @@ keep_platforms() {
 # windows or printers.
 add_java() {
     "$java/bin/jlink" --output "$1/jre" --strip-debug --no-header-files --no-man-pages --add-modules \
-        java.instrument,java.logging,java.management,java.management.rmi,java.naming,java.net.http,java.security.jgss,java.sql,jdk.crypto.ec,jdk.jcmd,jdk.jfr,jdk.management,jdk.management.agent,jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs
+        java.instrument,java.logging,java.management,java.management.rmi,java.naming,java.net.http,java.security.jgss,java.sql,jdk.crypto.ec,jdk.httpserver,jdk.jcmd,jdk.jfr,jdk.management,jdk.management.agent,jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs
     # The launcher compares this with the class archive.
     echo "JAVA_RUNTIME_VERSION=\"$build\"" >>"$1/jre/release"
 }

@@ -72,6 +72,11 @@
       <artifactId>ssooidc</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <!-- Encrypts continuous backups. Members do not load it (docs/adr/0058). -->
+      <groupId>com.google.crypto.tink</groupId>
+      <artifactId>tink</artifactId>
+    </dependency>
 
     <!-- Consensus: the library and, by name, what it needs (docs/adr/0001). -->
     <dependency>

@@ -19,6 +19,7 @@ NAME = "localhost/metastore-base:1"
 # What the programs use: jdeps cannot tell, as frameworks ask for classes by name.
 MODULES = (
     "java.se,jdk.unsupported,jdk.crypto.ec,jdk.management,jdk.naming.dns,jdk.net,jdk.zipfs,"
+    "jdk.httpserver,"
     "jdk.charsets,jdk.jfr,jdk.jcmd"
 )
 JAVA = "opt/java"

@@ -78,6 +78,8 @@ final class ArchitectureTest {
                     .definedBy("io.metastore.datadir..")
                     .layer("backup")
                     .definedBy("io.metastore.backup..")
+                    .layer("continuous")
+                    .definedBy("io.metastore.continuous..")
                     .layer("migration")
                     .definedBy("io.metastore.migration..")
                     .layer("etcdwal")
@@ -112,7 +114,7 @@ final class ArchitectureTest {
                     .whereLayer("raft.jraft")
                     .mayOnlyBeAccessedByLayers("app", "datadir")
                     .whereLayer("apply")
-                    .mayOnlyBeAccessedByLayers("node", "migration")
+                    .mayOnlyBeAccessedByLayers("node", "migration", "continuous")
                     .whereLayer("watch")
                     .mayOnlyBeAccessedByLayers("node", "grpc", "rest", "app")
                     .whereLayer("mvcc")
@@ -124,16 +126,18 @@ final class ArchitectureTest {
                             "datadir",
                             "verification",
                             "migration",
-                            "auth")
+                            "auth",
+                            "continuous")
                     .whereLayer("verification")
                     .mayOnlyBeAccessedByLayers("node", "app")
                     .whereLayer("lease")
-                    .mayOnlyBeAccessedByLayers("node", "apply", "backup", "datadir", "migration")
+                    .mayOnlyBeAccessedByLayers(
+                            "node", "apply", "backup", "datadir", "migration", "continuous")
                     .whereLayer("member")
                     .mayOnlyBeAccessedByLayers(
                             "app", "node", "apply", "backup", "datadir", "migration")
                     .whereLayer("alarm")
-                    .mayOnlyBeAccessedByLayers("node", "apply", "backup", "migration")
+                    .mayOnlyBeAccessedByLayers("node", "apply", "backup", "migration", "continuous")
                     .whereLayer("level")
                     .mayOnlyBeAccessedByLayers("cli", "app", "node", "apply", "member", "datadir")
                     .whereLayer("auth")
@@ -151,13 +155,18 @@ final class ArchitectureTest {
                             "auth",
                             "backup",
                             "datadir",
-                            "migration")
+                            "migration",
+                            "continuous")
                     .whereLayer("disk")
-                    .mayOnlyBeAccessedByLayers("raft.jraft", "engine", "datadir", "backup", "cli")
+                    .mayOnlyBeAccessedByLayers(
+                            "raft.jraft", "engine", "datadir", "backup", "cli", "continuous")
                     .whereLayer("datadir")
                     .mayOnlyBeAccessedByLayers("app", "cli")
                     .whereLayer("backup")
-                    .mayOnlyBeAccessedByLayers("node", "cli", "app", "datadir", "migration")
+                    .mayOnlyBeAccessedByLayers(
+                            "node", "cli", "app", "datadir", "migration", "continuous")
+                    .whereLayer("continuous")
+                    .mayOnlyBeAccessedByLayers("cli")
                     .whereLayer("migration")
                     .mayOnlyBeAccessedByLayers("datadir", "cli")
                     .whereLayer("etcdwal")
@@ -165,7 +174,7 @@ final class ArchitectureTest {
                     .whereLayer("events")
                     .mayOnlyBeAccessedByLayers("node", "app")
                     .whereLayer("s3")
-                    .mayOnlyBeAccessedByLayers("cli")
+                    .mayOnlyBeAccessedByLayers("cli", "continuous")
                     .whereLayer("bbolt")
                     .mayOnlyBeAccessedByLayers("backup");
 
@@ -187,6 +196,7 @@ final class ArchitectureTest {
                             "io.metastore.verification..",
                             "io.metastore.engine..",
                             "io.metastore.backup..",
+                            "io.metastore.continuous..",
                             "io.metastore.bbolt..",
                             "io.metastore.disk..",
                             "io.metastore.s3..",
@@ -306,6 +316,15 @@ final class ArchitectureTest {
                     .dependOnClassesThat(
                             resideInAPackage("io.metastore..")
                                     .and(resideOutsideOfPackage("io.metastore.s3..")));
+
+    @ArchTest
+    static final ArchRule only_the_key_of_a_backup_names_tink =
+            noClasses()
+                    .that()
+                    .doNotHaveSimpleName("BackupKey")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("com.google.crypto..");
 
     @ArchTest
     static final ArchRule only_s3_names_its_library =

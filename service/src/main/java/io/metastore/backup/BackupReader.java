@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * Reads a backup or the database of a data directory, written by MetaStore or by etcd 3.4 to 3.7.
@@ -109,6 +110,30 @@ public final class BackupReader implements StateSource {
             }
         }
         return figures.status(database.sizeBytes(), meta.storageVersion());
+    }
+
+    /** The revision that the backup has when it is loaded. Reads the whole history. */
+    public long revision() {
+        long revision = Math.max(1, BackupMeta.of(database).compaction().scheduled());
+        BoltBucket history = database.bucket(Buckets.KEY);
+        if (history != null) {
+            for (BoltCursor rows = history.rows(); rows.next(); ) {
+                revision = Math.max(revision, Buckets.mainRevision(rows.key()));
+            }
+        }
+        return revision;
+    }
+
+    /** Passes on the rows of users and roles, as an engine stores them. */
+    public void visitAuth(BiConsumer<byte[], byte[]> visitor) {
+        for (String name : Buckets.AUTH) {
+            BoltBucket bucket = database.bucket(name);
+            if (bucket != null) {
+                for (BoltCursor rows = bucket.rows(); rows.next(); ) {
+                    visitor.accept(Buckets.concat(name + "/", rows.key()), rows.value());
+                }
+            }
+        }
     }
 
     /**

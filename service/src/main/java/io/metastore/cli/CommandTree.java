@@ -31,6 +31,8 @@ final class CommandTree {
                     "endpoint",
                     "member",
                     "snapshot",
+                    "backup",
+                    "export",
                     "check",
                     "cert",
                     "bench");

@@ -21,7 +21,11 @@ public final class Dispatch {
     private static final Set<String> CHECKS_OF_CLUSTERS = Set.of("perf", "datascale");
 
     /** Commands that open data directories or S3, or that measure. */
-    private static final Set<String> WITH_ALL_LIBRARIES = Set.of("snapshot", "check", "bench");
+    private static final Set<String> WITH_ALL_LIBRARIES =
+            Set.of("snapshot", "backup", "check", "bench");
+
+    /** Flags of commands that replay a continuous backup. */
+    private static final Set<String> REPLAYING = Set.of("--backup", "--to-time", "--to-revision");
 
     private Dispatch() {}
 
@@ -34,6 +38,7 @@ public final class Dispatch {
                 + variable("valued", LeadingFlags.spellings(true))
                 + variable("questions", Stream.concat(HELP.stream(), VERSION.stream()).toList())
                 + variable("whole", WITH_ALL_LIBRARIES)
+                + variable("replaying", REPLAYING)
                 + variable("measuring", Set.of("bench"));
     }
 
@@ -57,6 +62,11 @@ public final class Dispatch {
         boolean checksCluster =
                 arguments.size() > name + 1 && CHECKS_OF_CLUSTERS.contains(arguments.get(name + 1));
         String command = arguments.get(name);
+        if (command.equals("export")) {
+            return arguments.stream()
+                    .takeWhile(word -> !word.equals("--"))
+                    .noneMatch(word -> REPLAYING.contains(word.split("=", -1)[0]));
+        }
         return command.equals("check")
                 ? checksCluster
                 : !OF_THIS_PROGRAM.contains(command) && Etcdctl.hasCommand(command);

@@ -34,6 +34,7 @@ final class RootCommand implements Callable<Integer> {
                            Maintain a cluster.
               upgrade      Shows and finishes an upgrade of MetaStore.
               snapshot     Backs up a cluster and creates a new cluster from a backup.
+              backup       Keeps a continuous backup, from which any second can be restored.
               check        Checks the data directory of a stopped member for corruption.
               cert         Creates certificates.
               bench        Generates load on a running cluster and measures it.

@@ -5,6 +5,10 @@ import io.metastore.cli.etcdctl.cluster.MemberTool;
 import io.metastore.cli.tool.CommandGroup;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.Tools;
+import io.metastore.cli.tool.snapshot.BackupExportCommand;
+import io.metastore.cli.tool.snapshot.BackupListCommand;
+import io.metastore.cli.tool.snapshot.BackupRunCommand;
+import io.metastore.cli.tool.snapshot.BackupVerifyCommand;
 import io.metastore.cli.tool.snapshot.SnapshotRestoreCommand;
 import io.metastore.cli.tool.snapshot.SnapshotSaveCommand;
 import io.metastore.cli.tool.snapshot.SnapshotStatusCommand;
@@ -26,11 +30,23 @@ final class ToolCommands {
                     case "endpoint" -> EndpointTool.tree(context);
                     case "member" -> MemberTool.tree(context);
                     case "snapshot" -> snapshot(context);
+                    case "backup" -> backup(context);
+                    case "export" -> new CommandLine(new BackupExportCommand(context));
                     case "check" -> new CommandLine(new CheckCommand(context));
                     default -> throw new IllegalArgumentException(name);
                 };
         Tools.prepare(command, environment);
         return command;
+    }
+
+    private static CommandLine backup(ToolContext context) {
+        return CommandGroup.of(
+                        context,
+                        "backup",
+                        "Keeps a continuous backup, from which any second can be restored.")
+                .addSubcommand(new BackupRunCommand(context))
+                .addSubcommand(new BackupListCommand(context))
+                .addSubcommand(new BackupVerifyCommand(context));
     }
 
     /** Commands for backups. */

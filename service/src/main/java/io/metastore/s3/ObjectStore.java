@@ -1,20 +1,25 @@
 package io.metastore.s3;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.ResponseBytes;
+import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.core.sync.ResponseTransformer;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
  * Reads and writes objects in S3. It retries each request a few times if the connection breaks. All
- * methods throw {@link ObjectStoreException} if a request finally fails. Used by one thread.
+ * methods throw {@link ObjectStoreException} if a request finally fails. Any thread.
  */
 public final class ObjectStore implements AutoCloseable {
     /** The size of the ranges in which objects are downloaded. One range is in memory at a time. */
@@ -27,6 +32,8 @@ public final class ObjectStore implements AutoCloseable {
 
     /** The HTTP status for a range request on an empty object. */
     private static final int NO_SUCH_RANGE = 416;
+
+    private static final int PRECONDITION_FAILED = 412;
 
     private final S3Client client;
     private final Requests requests;
@@ -95,6 +102,91 @@ public final class ObjectStore implements AutoCloseable {
             tag = piece.tag();
             progress.at(done, total);
         }
+    }
+
+    /** Opens an object, which is downloaded while it is read; null if it does not exist. */
+    public @Nullable InputStream read(ObjectLocation location) {
+        ObjectRange first;
+        try {
+            first = piece(location, 0, null);
+        } catch (ObjectStoreException e) {
+            if (e.isMissing()) {
+                return null;
+            }
+            if (e.getCause() instanceof S3Exception cause && cause.statusCode() == NO_SUCH_RANGE) {
+                return InputStream.nullInputStream();
+            }
+            throw e;
+        }
+        return new InputStream() {
+            private ByteBuffer bytes = first.bytes();
+            private long fetched = bytes.remaining();
+
+            @Override
+            public int read() {
+                byte[] one = new byte[1];
+                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+            }
+
+            @Override
+            public int read(byte[] target, int from, int length) {
+                if (!bytes.hasRemaining() && fetched < first.total()) {
+                    bytes = piece(location, fetched, first.tag()).bytes();
+                    fetched += bytes.remaining();
+                }
+                int count = Math.min(length, bytes.remaining());
+                bytes.get(target, from, count);
+                return count == 0 && length > 0 ? -1 : count;
+            }
+        };
+    }
+
+    /** Creates a small object, unless it exists. Returns whether it did. */
+    public boolean create(ObjectLocation location, byte[] content) {
+        PutObjectRequest request =
+                PutObjectRequest.builder()
+                        .bucket(location.bucket())
+                        .key(location.key())
+                        .ifNoneMatch("*")
+                        .contentMD5(ObjectUpload.digest(location, content, content.length))
+                        .build();
+        return requests.send(location, "s3:PutObject", () -> put(request, content));
+    }
+
+    private boolean put(PutObjectRequest request, byte[] content) {
+        try {
+            client.putObject(request, RequestBody.fromBytes(content));
+            return true;
+        } catch (S3Exception e) {
+            if (e.statusCode() == PRECONDITION_FAILED) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Passes on the names of the objects in a folder, without the folder. */
+    public void list(ObjectLocation folder, Consumer<String> names) {
+        String prefix = folder.key() + "/";
+        var request = ListObjectsV2Request.builder().bucket(folder.bucket()).prefix(prefix);
+        for (boolean more = true; more; ) {
+            var page =
+                    requests.send(
+                            folder, "s3:ListBucket", () -> client.listObjectsV2(request.build()));
+            page.contents().forEach(one -> names.accept(one.key().substring(prefix.length())));
+            request.continuationToken(page.nextContinuationToken());
+            more = page.nextContinuationToken() != null;
+        }
+    }
+
+    /** Deletes an object, if it exists. */
+    public void delete(ObjectLocation location) {
+        requests.send(
+                location,
+                "s3:DeleteObject",
+                () ->
+                        client.deleteObject(
+                                one -> one.bucket(location.bucket()).key(location.key())));
     }
 
     private static int write(ByteBuffer bytes, WritableByteChannel target) throws IOException {

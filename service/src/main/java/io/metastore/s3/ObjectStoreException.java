@@ -1,5 +1,7 @@
 package io.metastore.s3;
 
+import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+
 /** A request to S3 failed. The message tells the user why and what to do. */
 public final class ObjectStoreException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -10,5 +12,10 @@ public final class ObjectStoreException extends RuntimeException {
 
     ObjectStoreException(String message) {
         super(message);
+    }
+
+    /** Whether the reason is that the object does not exist. */
+    public boolean isMissing() {
+        return getCause() instanceof NoSuchKeyException;
     }
 }

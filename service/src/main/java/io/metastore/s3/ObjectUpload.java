@@ -141,7 +141,10 @@ public final class ObjectUpload implements AutoCloseable {
                                                                 .key(location.key())
                                                                 .uploadId(id)
                                                                 .partNumber(number)
-                                                                .contentMD5(digest(length)),
+                                                                .contentMD5(
+                                                                        digest(
+                                                                                location, part,
+                                                                                length)),
                                                 body)
                                         .eTag());
         parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
@@ -149,7 +152,7 @@ public final class ObjectUpload implements AutoCloseable {
     }
 
     /** Null for directory buckets, which do not support MD5. */
-    private @Nullable String digest(int length) {
+    static @Nullable String digest(ObjectLocation location, byte[] part, int length) {
         if (location.isInDirectoryBucket()) {
             return null;
         }

@@ -23,7 +23,7 @@ final class Minio implements AutoCloseable {
     private static final int PROBE_MILLIS_MAX = 1_000;
     private static final long END_SECONDS_MAX = 10;
 
-    private final Process process;
+    private Process process;
     private final Path data;
     private final int port;
 
@@ -35,8 +35,16 @@ final class Minio implements AutoCloseable {
 
     /** Starts a server with its data and output in a directory. */
     static Minio start(Path directory) {
+        return start(directory, Ports.next());
+    }
+
+    /** Starts it again after {@link #close}, with the same data and port. */
+    void restart() {
+        process = start(data.getParent(), port).process;
+    }
+
+    private static Minio start(Path directory, int port) {
         try {
-            int port = Ports.next();
             Path data = directory.resolve("minio");
             // Each directory is a bucket.
             Files.createDirectories(data.resolve(BUCKET));

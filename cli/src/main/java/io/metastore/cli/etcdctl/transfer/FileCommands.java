@@ -25,7 +25,9 @@ public final class FileCommands {
                         "Prints all keys with a prefix as lines of JSON, at one revision.",
                         FileCommands::write)
                 .with(Flag.integer("rev", 0, "Export this revision instead of the current one."))
-                .examples("export /config/ > config.json");
+                .examples(
+                        "export /config/ > config.json",
+                        "export --backup s3://backups/prod --to-time 09:41 /config/");
     }
 
     public static Command importKeys() {
@@ -59,7 +61,7 @@ public final class FileCommands {
     }
 
     /** Texts are readable; other bytes are in {@code key64} and {@code value64} in base64. */
-    private static String line(KeyValue key) {
+    public static String line(KeyValue key) {
         Map<String, ByteString> fields = new LinkedHashMap<>();
         fields.put("key", key.getKey());
         fields.put("value", key.getValue());

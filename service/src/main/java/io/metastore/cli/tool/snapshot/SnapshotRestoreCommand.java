@@ -8,7 +8,9 @@ import io.metastore.cli.tool.OutputOptions;
 import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.ProgressOption;
 import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.continuous.Location;
 import io.metastore.datadir.NewMember;
 import io.metastore.datadir.RestoredDirectory;
 import io.metastore.datadir.RestoredState;
@@ -41,7 +43,9 @@ import picocli.CommandLine.Parameters;
                     + " command once for each new member, with the same FILE,"
                     + " --initial-cluster and token, but a different --name. The new"
                     + " cluster gets its own ID, so members of the old cluster cannot"
-                    + " join it by mistake.%n"
+                    + " join it by mistake.",
+            "From a continuous backup (see backup run), it restores any time or revision. It"
+                    + " then raises the revision by default, above that of all timelines.%n"
         },
         footer = {
             "",
@@ -49,6 +53,8 @@ import picocli.CommandLine.Parameters;
             "  metastore snapshot restore backup.db --data-dir new",
             "From the data directory of a stopped etcd member:",
             "  metastore snapshot restore /var/lib/etcd --data-dir /var/lib/metastore",
+            "From a continuous backup, as it was at a time:",
+            "  metastore snapshot restore s3://backups/prod --to-time 09:41:07 --data-dir new",
             "The second of three members:",
             "  metastore snapshot restore backup.db --data-dir new --name m2 \\",
             "    --initial-cluster m1=http://h1:2380,m2=http://h2:2380,m3=http://h3:2380",
@@ -62,12 +68,14 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     @Mixin private RestoredMemberOptions member = new RestoredMemberOptions();
     @Mixin private OutputOptions output = new OutputOptions();
     @Mixin private ProgressOption progress = new ProgressOption();
-    @Mixin private S3Options s3 = new S3Options();
+    @Mixin private LocationOptions location = new LocationOptions();
+    @Mixin private PointOptions point = new PointOptions();
 
     @Parameters(
             paramLabel = "FILE",
             description =
-                    "The source: a snapshot file, s3://bucket/key, or the data"
+                    "The source: a snapshot file, s3://bucket/key, the location of a"
+                            + " continuous backup, or the data"
                             + " directory of an etcd member. A snapshot from S3 is first"
                             + " downloaded to the parent of the new data directory.")
     private String place = "";
@@ -109,7 +117,7 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             description =
                     "Increase the latest revision by this much after restoring; 0"
                             + " leaves it unchanged.")
-    private long bumpRevision;
+    private @Nullable Long bumpRevision;
 
     @Option(
             names = "--mark-compacted",
@@ -135,6 +143,7 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     private Storage storage = Storage.memory;
 
     private @Nullable EtcdDirectory etcd;
+    private @Nullable ContinuousRestore continuous;
 
     /** The server's storage engines. */
     enum Storage {
@@ -155,17 +164,44 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             throw new ToolUsageException(
                     "--source-wal-dir requires an etcd data directory as the source");
         }
-        RestoredState restored =
-                SnapshotSource.read(
-                        SnapshotPlace.of(place, s3),
-                        "cannot make " + target,
-                        snapshot -> {
-                            assignWalDirectory(snapshot);
-                            var fresh = new RestoredDirectory(target, walDirectory, created);
-                            return restore(snapshot, fresh, options);
-                        });
+        RestoredState restored;
+        try {
+            restored =
+                    point.areGiven()
+                                    || location.hasKey()
+                                    || Files.isRegularFile(Path.of(place, Location.FORMAT))
+                            ? fromLocation(created, target)
+                            : fromSnapshot(created, target, options);
+        } catch (ToolFailure | ToolUsageException e) {
+            if (continuous != null || !location.explains(place, e)) {
+                throw e;
+            }
+            restored = fromLocation(created, target);
+        }
         print(created, target, restored);
         return ExitCode.OK;
+    }
+
+    private RestoredState fromSnapshot(NewMember created, Path target, RestoreOptions options) {
+        return SnapshotSource.read(
+                SnapshotPlace.of(place, location.s3),
+                "cannot make " + target,
+                snapshot -> {
+                    assignWalDirectory(snapshot);
+                    var fresh = new RestoredDirectory(target, walDirectory, created);
+                    return restore(snapshot, fresh, options);
+                });
+    }
+
+    private RestoredState fromLocation(NewMember created, Path target) {
+        var restore =
+                new ContinuousRestore(context, point, bumpRevision, created.peerUrls().size() > 1);
+        continuous = restore;
+        var fresh = new RestoredDirectory(target, walDirectory, created);
+        return location.use(
+                place,
+                (shelf, key) ->
+                        restore.run(Location.open(shelf, key), fresh, progress, disableAuth));
     }
 
     /**
@@ -202,16 +238,17 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     }
 
     private RestoreOptions options() {
-        if (bumpRevision < 0) {
+        long bump = bumpRevision == null ? 0 : bumpRevision;
+        if (bump < 0) {
             throw new ToolUsageException("--bump-revision must not be negative");
         }
-        if (bumpRevision > 0 && !markCompacted) {
+        if (bump > 0 && !markCompacted) {
             throw new ToolUsageException("--mark-compacted is required with --bump-revision");
         }
-        if (bumpRevision == 0 && markCompacted) {
+        if (bump == 0 && markCompacted) {
             throw new ToolUsageException("--mark-compacted requires --bump-revision");
         }
-        return new RestoreOptions(skipHashCheck, bumpRevision);
+        return new RestoreOptions(skipHashCheck, bump);
     }
 
     private void print(NewMember created, Path target, RestoredState restored) {
@@ -230,6 +267,9 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
                 fields.put("etcdIndex", etcd.position().index());
                 fields.put("etcdTerm", etcd.position().term());
             }
+            if (continuous != null) {
+                continuous.describe(fields);
+            }
             context.console().print(JsonText.line(fields));
             return;
         }
@@ -245,7 +285,9 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
         if (etcd != null) {
             printEnd(etcd);
         }
-        if (created.peerUrls().size() > 1) {
+        if (continuous != null) {
+            context.console().print(continuous.notes(member.others(created)));
+        } else if (created.peerUrls().size() > 1) {
             context.console()
                     .print(
                             "Restore the same %s for %s as well, then start each member.%n"

@@ -5,6 +5,7 @@ import io.metastore.cli.tool.ToolFailure;
 import io.metastore.s3.ObjectStoreException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.function.UnaryOperator;
 
 /** Reads snapshots and explains errors to users. */
 final class SnapshotSource {
@@ -35,13 +36,13 @@ final class SnapshotSource {
                 throw new ToolFailure(
                         place.named(e.getMessage() + ": " + Reasons.of(e.getCause())), e);
             } catch (RuntimeException e) {
-                throw explained(place, e);
+                throw explained(place::named, e);
             }
         }
     }
 
     /** Our own exceptions explain the problem. All others are bugs. */
-    private static RuntimeException explained(SnapshotPlace place, RuntimeException failure) {
+    static RuntimeException explained(UnaryOperator<String> named, RuntimeException failure) {
         if (failure instanceof ToolFailure) {
             return failure;
         }
@@ -49,7 +50,7 @@ final class SnapshotSource {
                 failure.getClass().getName().startsWith(OURS)
                         || failure instanceof IllegalArgumentException;
         return telling
-                ? new ToolFailure(place.named(String.valueOf(failure.getMessage())), failure)
+                ? new ToolFailure(named.apply(String.valueOf(failure.getMessage())), failure)
                 : failure;
     }
 }

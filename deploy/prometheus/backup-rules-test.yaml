@@ -1,0 +1,45 @@
+# promtool test rules backup-rules-test.yaml
+rule_files:
+  - backup-rules.yaml
+tests:
+  # The agent misses revisions before its first scrape, falls behind after 10 minutes, and is gone after 30.
+  - interval: 1m
+    input_series:
+      - series: metastore_backup_restorable_age_seconds{job="prod"}
+        values: 3+0x10 63+60x19
+      - series: metastore_backup_interval_seconds{job="prod"}
+        values: 5+0x30
+      - series: metastore_backup_gaps_total{job="prod"}
+        values: 1+0x30
+      - series: metastore_backup_base_timestamp_seconds{job="old"}
+        values: 1+0x90
+      - series: metastore_backup_base_every_seconds{job="old"}
+        values: 600+0x90
+    alert_rule_test:
+      - {eval_time: 15m, alertname: MetaStoreBackupBehind}
+      - {eval_time: 30m, alertname: MetaStoreBackupAgentGone}
+      - {eval_time: 45m, alertname: MetaStoreBackupBaseOld}
+      - eval_time: 20m
+        alertname: MetaStoreBackupBehind
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: The latest changes of the cluster cannot be restored. The agent's log says why.
+      - eval_time: 45m
+        alertname: MetaStoreBackupAgentGone
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: No agent of this backup responds.
+      - eval_time: 60m
+        alertname: MetaStoreBackupBaseOld
+        exp_alerts:
+          - exp_labels: {job: old, severity: warning}
+            exp_annotations:
+              summary: The agent stores no new base, so a restore takes longer and longer.
+      - eval_time: 1m
+        alertname: MetaStoreBackupGap
+        exp_alerts:
+          - exp_labels: {job: prod, severity: warning}
+            exp_annotations:
+              summary: The agent has missed revisions. metastore backup list shows which.

@@ -1,0 +1,41 @@
+# Alerts for `metastore backup run`, for the rule_files of Prometheus or the spec of a PrometheusRule.
+# They expect one job for the agents of each location (docs/backup.md).
+groups:
+  - name: metastore-backup
+    rules:
+      - alert: MetaStoreBackupBehind
+        expr: >-
+          min by (namespace, job)
+          (metastore_backup_restorable_age_seconds - 3 * metastore_backup_interval_seconds) > 60
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: The latest changes of the cluster cannot be restored. The agent's log says why.
+      - alert: MetaStoreBackupAgentGone
+        expr: >-
+          count by (namespace, job) (count_over_time(metastore_backup_interval_seconds[1d]))
+          unless count by (namespace, job) (metastore_backup_interval_seconds)
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: No agent of this backup responds.
+      - alert: MetaStoreBackupBaseOld
+        expr: >-
+          min by (namespace, job)
+          (time() - (metastore_backup_base_timestamp_seconds > 0) - 2 * metastore_backup_base_every_seconds) > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: The agent stores no new base, so a restore takes longer and longer.
+      - alert: MetaStoreBackupGap
+        # A gap is often found at the start, before the first scrape, where increase() would miss it.
+        expr: >-
+          sum by (namespace, job) (metastore_backup_gaps_total
+          - (metastore_backup_gaps_total offset 1h or 0 * metastore_backup_gaps_total)) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: The agent has missed revisions. metastore backup list shows which.

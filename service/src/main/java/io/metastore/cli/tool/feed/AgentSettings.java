@@ -1,0 +1,18 @@
+package io.metastore.cli.tool.feed;
+
+import java.time.Duration;
+
+/**
+ * How an agent works.
+ *
+ * @param interval the time between segments
+ * @param baseEvery the time between bases
+ * @param keep how far back a restore must be possible
+ * @param spoolBytes how much may wait on the local disk for the location
+ */
+public record AgentSettings(Duration interval, Duration baseEvery, Duration keep, long spoolBytes) {
+    /** The time between marks. */
+    Duration period() {
+        return Duration.ofMillis(Math.min(1000, interval.toMillis()));
+    }
+}

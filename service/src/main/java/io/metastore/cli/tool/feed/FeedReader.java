@@ -1,0 +1,344 @@
+package io.metastore.cli.tool.feed;
+
+import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.BlockingClientCall;
+import io.grpc.stub.ClientCalls;
+import io.metastore.api.EtcdError;
+import io.metastore.api.etcdserverpb.AuthGrpc;
+import io.metastore.api.etcdserverpb.AuthStatusRequest;
+import io.metastore.api.etcdserverpb.AuthStatusResponse;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.ResponseHeader;
+import io.metastore.api.etcdserverpb.WatchCreateRequest;
+import io.metastore.api.etcdserverpb.WatchGrpc;
+import io.metastore.api.etcdserverpb.WatchRequest;
+import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.api.mvccpb.Event;
+import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.continuous.Location;
+import io.metastore.feed.AccessVersion;
+import io.metastore.feed.Changes;
+import io.metastore.feed.Position;
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads all changes of a cluster, with a watch of all keys. Every revision has an event, so a
+ * missing number is a gap. From time to time it reads the current revision, and puts a mark with
+ * the time of the response behind that revision's events.
+ *
+ * <p>It begins by reading the revision of its position again, because a restored cluster can have
+ * the same ID and the same revisions with other events. Used by one thread. After a failure, which
+ * is a {@link StatusRuntimeException}, a new reader continues at the last position.
+ */
+final class FeedReader implements AutoCloseable {
+    /** No cluster makes this many revisions unseen, but a restore adds them. */
+    private static final long RESTORE_JUMP = 1_000_000_000;
+
+    /** Marks are read this long before a whole second, so that they stand for that second. */
+    private static final long LEAD_MILLIS = 50;
+
+    private static final long SILENCE_MILLIS_MAX = 30_000;
+    private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
+
+    /** Receives the steps of the feed. */
+    @FunctionalInterface
+    interface Receiver {
+        /**
+         * @param position the last complete revision
+         */
+        void accept(Changes step, Position position) throws IOException;
+    }
+
+    private final Channel channel;
+    private final ConnectionOptions options;
+    private final long periodMillis;
+    private final Receiver receiver;
+    private final LeaseFeed leases;
+    private final MessageDigest digest = Location.sha256();
+    private final BlockingClientCall<WatchRequest, WatchResponse> watch;
+    private Position position;
+    private long compactRevision;
+    private AccessVersion access = AccessVersion.getDefaultInstance();
+
+    /** Whether the revision of the position is still to be read again. */
+    private boolean checking;
+
+    private Changes.@Nullable Builder open;
+    private @Nullable Changes mark;
+    private long markDueMillis;
+    private long silentMillis;
+
+    /**
+     * @param from the default instance to begin at the current revision
+     * @param period the time between marks
+     */
+    FeedReader(
+            Channel channel,
+            ConnectionOptions options,
+            Position from,
+            Duration period,
+            Receiver receiver)
+            throws FeedBreak, InterruptedException {
+        this.channel = channel;
+        this.options = options;
+        this.periodMillis = period.toMillis();
+        this.receiver = receiver;
+        this.leases = new LeaseFeed(channel, options);
+        ResponseHeader now = current();
+        position = from;
+        if (from.getRevision() == 0) {
+            position =
+                    Position.newBuilder()
+                            .setClusterId(now.getClusterId())
+                            .setRevision(now.getRevision())
+                            .build();
+        } else {
+            checkContinues(now);
+        }
+        checking = position.getRevision() > Math.max(1, compactRevision);
+        watch = watch(ALL, position.getRevision() + (checking ? 0 : 1));
+    }
+
+    private void checkContinues(ResponseHeader now) throws FeedBreak {
+        long last = position.getRevision();
+        if (now.getClusterId() != position.getClusterId()) {
+            throw new FeedBreak(true, "the cluster has another ID");
+        }
+        if (now.getRevision() < last || now.getRevision() - last >= RESTORE_JUMP) {
+            throw new FeedBreak(
+                    true, "the revision went from %d to %d".formatted(last, now.getRevision()));
+        }
+        // At the compact revision itself, etcd may have lost deletions.
+        if (compactRevision >= Math.max(2, last)) {
+            throw new FeedBreak(
+                    false,
+                    "the cluster is compacted up to revision %d, and the backup has reached %d"
+                            .formatted(compactRevision, last));
+        }
+    }
+
+    /** The version of the users at the last mark. */
+    AccessVersion access() {
+        return access;
+    }
+
+    /** Lets the next mark name all leases. */
+    void repeatLeases() {
+        leases.repeatAll();
+    }
+
+    /** Passes on what arrives next. Waits at most for the time between two marks. */
+    void poll() throws FeedBreak, IOException, InterruptedException {
+        long wait = markDueMillis - System.currentTimeMillis();
+        if (mark == null && open == null && (wait <= 0 || wait > periodMillis)) {
+            mark = readMark();
+            passMark();
+            return;
+        }
+        wait = mark == null && open == null ? wait : periodMillis;
+        WatchResponse response = next(watch, wait);
+        silentMillis = response == null && (mark != null || open != null) ? silentMillis + wait : 0;
+        if (silentMillis > SILENCE_MILLIS_MAX) {
+            throw failure("the watch has stalled");
+        }
+        if (response != null) {
+            take(response);
+        }
+    }
+
+    private void take(WatchResponse response) throws FeedBreak, IOException {
+        if (response.getCanceled()) {
+            throw failure(
+                    response.getCompactRevision() > 0
+                            ? "the watch fell behind a compaction"
+                            : "the watch was cancelled: " + response.getCancelReason());
+        }
+        leases.learn(response.getEventsList().stream().map(event -> event.getKv().getLease()));
+        for (Event event : response.getEventsList()) {
+            long revision = event.getKv().getModRevision();
+            if (open != null && open.getRevision() != revision) {
+                pass(open, false);
+            }
+            Changes.Builder step = open == null ? begin(revision) : open;
+            open = step.addEvents(event);
+            digest.update(event.toByteArray());
+            if (!checking) {
+                leases.name(event.getKv().getLease(), step);
+            }
+        }
+        if (open != null && response.getEventsCount() > 0) {
+            pass(open, response.getFragment());
+        }
+    }
+
+    private Changes.Builder begin(long revision) throws FeedBreak {
+        long expected = position.getRevision() + (checking ? 0 : 1);
+        if (revision != expected) {
+            throw new FeedBreak(
+                    false,
+                    "the watch has sent revision %d instead of %d".formatted(revision, expected));
+        }
+        return Changes.newBuilder().setRevision(revision);
+    }
+
+    private void pass(Changes.Builder step, boolean partial) throws FeedBreak, IOException {
+        open = partial ? Changes.newBuilder().setRevision(step.getRevision()) : null;
+        if (!partial) {
+            ByteString events = ByteString.copyFrom(digest.digest());
+            ByteString known = position.getEventsSha256();
+            if (checking && !known.isEmpty() && !known.equals(events)) {
+                throw new FeedBreak(
+                        true,
+                        "revision %d has other events than before".formatted(step.getRevision()));
+            }
+            position =
+                    position.toBuilder()
+                            .setRevision(step.getRevision())
+                            .setEventsSha256(events)
+                            .build();
+        }
+        if (!checking) {
+            receiver.accept(step.setPartial(partial).build(), position);
+        }
+        checking &= partial;
+        passMark();
+    }
+
+    private void passMark() throws IOException {
+        Changes reached = mark;
+        if (reached != null
+                && !checking
+                && open == null
+                && reached.getRevision() == position.getRevision()) {
+            mark = null;
+            leases.named(reached);
+            receiver.accept(reached, position);
+        }
+    }
+
+    /** The time is read last, so that the mark contains nothing that happened after it. */
+    private Changes readMark() throws InterruptedException {
+        AuthStatusResponse auth =
+                options.limited(AuthGrpc.newBlockingStub(channel))
+                        .authStatus(AuthStatusRequest.getDefaultInstance());
+        access =
+                AccessVersion.newBuilder()
+                        .setRevision(auth.getAuthRevision())
+                        .setEnabled(auth.getEnabled())
+                        .build();
+        Changes.Builder next = Changes.newBuilder();
+        leases.list(next);
+        ResponseHeader now = current();
+        if (now.getClusterId() != position.getClusterId()
+                || now.getRevision() < position.getRevision()) {
+            throw failure("another cluster responds");
+        }
+        long time = System.currentTimeMillis();
+        long lead = Math.min(LEAD_MILLIS, periodMillis / 2);
+        markDueMillis = (Math.floorDiv(time + lead, periodMillis) + 1) * periodMillis - lead;
+        return next.setRevision(now.getRevision())
+                .setCompactRevision(compactRevision)
+                .setTimeMillis(time)
+                .build();
+    }
+
+    /** Reads linearizably, and at the known compact revision, which fails if there is a new one. */
+    private ResponseHeader current() throws InterruptedException {
+        while (true) {
+            long oldest = Math.max(1, compactRevision);
+            try {
+                return options.limited(KVGrpc.newBlockingStub(channel))
+                        .range(
+                                RangeRequest.newBuilder()
+                                        .setKey(ALL)
+                                        .setCountOnly(true)
+                                        .setRevision(oldest)
+                                        .build())
+                        .getHeader();
+            } catch (StatusRuntimeException e) {
+                if (!EtcdError.COMPACTED.message().equals(e.getStatus().getDescription())) {
+                    throw e;
+                }
+                compactRevision = compactRevisionAfter(oldest);
+            }
+        }
+    }
+
+    /** Only the rejection of a watch tells the compact revision cheaply. */
+    private long compactRevisionAfter(long compacted) throws InterruptedException {
+        var probe = watch(ByteString.EMPTY, compacted);
+        try {
+            while (true) {
+                WatchResponse response = next(probe, options.commandTimeout().toMillis());
+                if (response == null
+                        || (response.getCanceled() && response.getCompactRevision() == 0)) {
+                    throw failure("the member does not tell its compact revision");
+                }
+                if (response.getCompactRevision() > 0) {
+                    return response.getCompactRevision();
+                }
+            }
+        } finally {
+            probe.cancel("done", null);
+        }
+    }
+
+    private BlockingClientCall<WatchRequest, WatchResponse> watch(ByteString end, long revision)
+            throws InterruptedException {
+        var call =
+                ClientCalls.blockingBidiStreamingCall(
+                        channel, WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
+        var create =
+                WatchCreateRequest.newBuilder()
+                        .setKey(ALL)
+                        .setRangeEnd(end)
+                        .setStartRevision(revision)
+                        .setFragment(true);
+        try {
+            call.write(
+                    WatchRequest.newBuilder().setCreateRequest(create).build(),
+                    options.commandTimeout().toMillis(),
+                    TimeUnit.MILLISECONDS);
+            return call;
+        } catch (StatusException | TimeoutException e) {
+            throw Status.fromThrowable(e).asRuntimeException();
+        }
+    }
+
+    /** Null if nothing arrives in time. */
+    private static @Nullable WatchResponse next(
+            BlockingClientCall<WatchRequest, WatchResponse> call, long millis)
+            throws InterruptedException {
+        try {
+            WatchResponse response = call.read(millis, TimeUnit.MILLISECONDS);
+            if (response == null) {
+                throw failure("the member has ended the watch");
+            }
+            return response;
+        } catch (TimeoutException quiet) {
+            return null;
+        } catch (StatusException e) {
+            throw e.getStatus().asRuntimeException();
+        }
+    }
+
+    private static StatusRuntimeException failure(String reason) {
+        return Status.ABORTED.withDescription(reason).asRuntimeException();
+    }
+
+    @Override
+    public void close() {
+        watch.cancel("closed", null);
+    }
+}

@@ -1,0 +1,128 @@
+package io.metastore.cli.tool.feed;
+
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.metastore.api.etcdserverpb.LeaseGrpc;
+import io.metastore.api.etcdserverpb.LeaseLeasesRequest;
+import io.metastore.api.etcdserverpb.LeaseStatus;
+import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.feed.Changes;
+import io.metastore.feed.GrantedLease;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds new and ended leases, which have no revisions and no events. Used by one thread. */
+final class LeaseFeed {
+    /** Up to this many leases are listed for every mark, and more at a longer interval. */
+    private static final int FEW = 1000;
+
+    private static final long LIST_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int ASKED_AT_ONCE = 100;
+
+    private final Channel channel;
+    private final ConnectionOptions options;
+
+    /** The TTLs of the leases that the feed has named, or is about to. */
+    private final Map<Long, Long> ttls = new HashMap<>();
+
+    private final Set<Long> unnamed = new HashSet<>();
+    private boolean allWanted = true;
+    private long listedNanos;
+
+    LeaseFeed(Channel channel, ConnectionOptions options) {
+        this.channel = channel;
+        this.options = options;
+    }
+
+    /** Lets the next mark name all leases. */
+    void repeatAll() {
+        allWanted = true;
+    }
+
+    /** Asks for the TTLs of those leases that are new. */
+    void learn(Stream<Long> ids) {
+        List<Long> fresh = ids.filter(id -> id != 0 && !ttls.containsKey(id)).distinct().toList();
+        for (int from = 0; from < fresh.size(); from += ASKED_AT_ONCE) {
+            var stub = options.limited(LeaseGrpc.newFutureStub(channel));
+            Map<Long, Future<LeaseTimeToLiveResponse>> asked = new HashMap<>();
+            for (long id : fresh.subList(from, Math.min(fresh.size(), from + ASKED_AT_ONCE))) {
+                asked.put(
+                        id,
+                        stub.leaseTimeToLive(
+                                LeaseTimeToLiveRequest.newBuilder().setID(id).build()));
+            }
+            asked.forEach((id, response) -> ttls.put(id, ttl(response)));
+            unnamed.addAll(asked.keySet());
+        }
+    }
+
+    private static long ttl(Future<LeaseTimeToLiveResponse> response) {
+        try {
+            return response.get().getGrantedTTL();
+        } catch (ExecutionException e) {
+            Status status = Status.fromThrowable(e);
+            if (status.getCode() == Status.Code.NOT_FOUND) {
+                return 0;
+            }
+            throw status.asRuntimeException();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Status.CANCELLED.withCause(e).asRuntimeException();
+        }
+    }
+
+    /** Adds a lease that has been learnt to a step, unless an earlier step has it. */
+    void name(long id, Changes.Builder step) {
+        if (unnamed.remove(id)) {
+            step.addLeases(
+                    GrantedLease.newBuilder().setId(id).setTtlSeconds(ttls.getOrDefault(id, 0L)));
+        }
+    }
+
+    /**
+     * Adds what has changed to a mark. Its revision must be read afterwards, so that it includes
+     * the deletions of the leases that have ended.
+     */
+    void list(Changes.Builder mark) {
+        if (!allWanted && ttls.size() > FEW && System.nanoTime() - listedNanos < LIST_NANOS) {
+            return;
+        }
+        Set<Long> listed =
+                options
+                        .limited(LeaseGrpc.newBlockingStub(channel))
+                        .leaseLeases(LeaseLeasesRequest.getDefaultInstance())
+                        .getLeasesList()
+                        .stream()
+                        .map(LeaseStatus::getID)
+                        .collect(Collectors.toSet());
+        listedNanos = System.nanoTime();
+        ttls.keySet().stream().filter(id -> !listed.contains(id)).forEach(mark::addEndedLeases);
+        // One that was gone, and is listed, has been granted again.
+        ttls.entrySet()
+                .removeIf(lease -> !listed.contains(lease.getKey()) || lease.getValue() == 0);
+        unnamed.retainAll(listed);
+        learn(listed.stream());
+        // Events before the mark may need a new lease, too, so it stays among the unnamed.
+        for (long id : allWanted ? listed : Set.copyOf(unnamed)) {
+            mark.addLeases(
+                    GrantedLease.newBuilder().setId(id).setTtlSeconds(ttls.getOrDefault(id, 0L)));
+        }
+        mark.setAllLeases(allWanted);
+        allWanted = false;
+    }
+
+    /** The feed has passed on a mark. */
+    void named(Changes mark) {
+        mark.getLeasesList().forEach(lease -> unnamed.remove(lease.getId()));
+    }
+}

@@ -1,0 +1,204 @@
+package io.metastore.cli.tool.snapshot;
+
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.JsonText;
+import io.metastore.cli.tool.OutputOptions;
+import io.metastore.cli.tool.TextTable;
+import io.metastore.cli.tool.ToolContext;
+import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Location;
+import io.metastore.continuous.RestorePoint;
+import io.metastore.feed.Base;
+import io.metastore.feed.SegmentHeader;
+import io.metastore.text.Times;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Shows what a continuous backup can restore. */
+@Command(
+        name = "list",
+        description = {
+            "Shows the times and revisions that a continuous backup can restore, and the gaps.",
+            "It finds missing files, but reads only a few; backup verify reads all. The exit code"
+                    + " is 1 if it finds damage.%n"
+        })
+public final class BackupListCommand implements Callable<Integer> {
+    private final ToolContext context;
+
+    @Mixin private LocationOptions options = new LocationOptions();
+    @Mixin private OutputOptions output = new OutputOptions();
+
+    @Parameters(paramLabel = "LOCATION", description = LocationOptions.DESCRIPTION)
+    private String location = "";
+
+    /**
+     * Chapters without a gap between them.
+     *
+     * @param gap what is missing before them; empty for the first
+     */
+    private record Span(
+            SegmentHeader first,
+            SegmentHeader last,
+            long firstRevision,
+            Set<Base> bases,
+            String gap) {
+        Instant from() {
+            return RestorePoint.secondOf(first.getFirstMark().getTimeMillis());
+        }
+
+        Instant until() {
+            return RestorePoint.secondBefore(last.getLastMark().getTimeMillis());
+        }
+
+        boolean hasTimes() {
+            return !from().isAfter(until());
+        }
+
+        String shown(Instant time) {
+            return hasTimes() ? Times.show(time, ZoneId.systemDefault()) : "-";
+        }
+
+        long lastRevision() {
+            return last.getPosition().getRevision();
+        }
+    }
+
+    public BackupListCommand(ToolContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        Catalog catalog =
+                options.use(location, (shelf, key) -> Catalog.read(Location.open(shelf, key)));
+        List<Span> spans = spans(catalog.chapters());
+        context.console()
+                .print(
+                        switch (output.form()) {
+                            case simple -> lines(spans);
+                            case table -> table(spans);
+                            case json -> json(spans, catalog);
+                        });
+        catalog.explainedDamage().forEach(context.console()::error);
+        return catalog.explainedDamage().isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
+    }
+
+    private static List<Span> spans(List<SegmentHeader> chapters) {
+        List<Span> spans = new ArrayList<>();
+        for (SegmentHeader next : chapters) {
+            Span before = spans.isEmpty() ? null : spans.get(spans.size() - 1);
+            Span span;
+            if (before != null && Catalog.isSeamless(before.last(), next)) {
+                spans.remove(spans.size() - 1);
+                span =
+                        new Span(
+                                before.first(),
+                                next,
+                                before.firstRevision(),
+                                before.bases(),
+                                before.gap());
+            } else {
+                boolean follows = before != null && Catalog.isFollowedBy(before.last(), next);
+                long first =
+                        (follows
+                                ? next.getFirstMark().getRevision()
+                                : next.getBase().getRevision());
+                span =
+                        new Span(
+                                next,
+                                next,
+                                first,
+                                new HashSet<>(),
+                                before == null ? "" : gap(before, next));
+            }
+            span.bases().add(next.getBase());
+            spans.add(span);
+        }
+        return spans;
+    }
+
+    private static String gap(Span before, SegmentHeader next) {
+        if (before.last().getTimeline() != next.getTimeline()) {
+            return "the cluster was restored or replaced";
+        }
+        long first = before.lastRevision() + 1;
+        long last = next.getBase().getRevision() - 1;
+        return first > last
+                ? "times are missing, but no revisions"
+                : "revisions %d to %d are missing".formatted(first, last);
+    }
+
+    private static String lines(List<Span> spans) {
+        var text = new StringBuilder(spans.isEmpty() ? "Nothing can be restored yet.\n" : "");
+        for (Span span : spans) {
+            text.append(span.gap().isEmpty() ? "" : "gap: " + span.gap() + "\n")
+                    .append("timeline %d: ".formatted(span.first().getTimeline()))
+                    .append(
+                            span.hasTimes()
+                                    ? span.shown(span.from())
+                                            + " to "
+                                            + span.shown(span.until())
+                                            + ", "
+                                    : "")
+                    .append(
+                            "revisions %d to %d\n"
+                                    .formatted(span.firstRevision(), span.lastRevision()));
+        }
+        return text.toString();
+    }
+
+    private static String table(List<Span> spans) {
+        var table =
+                new TextTable(
+                        "timeline",
+                        "from",
+                        "until",
+                        "first revision",
+                        "last revision",
+                        "bases",
+                        "gap before");
+        for (Span span : spans) {
+            table.row(
+                    span.first().getTimeline(),
+                    span.shown(span.from()),
+                    span.shown(span.until()),
+                    span.firstRevision(),
+                    span.lastRevision(),
+                    span.bases().size(),
+                    span.gap());
+        }
+        return table.toString();
+    }
+
+    private static String json(List<Span> spans, Catalog catalog) {
+        List<Object> all = new ArrayList<>();
+        for (Span span : spans) {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("timeline", span.first().getTimeline());
+            if (span.hasTimes()) {
+                fields.put("from", span.from().toString());
+                fields.put("until", span.until().toString());
+            }
+            fields.put("firstRevision", span.firstRevision());
+            fields.put("lastRevision", span.lastRevision());
+            fields.put("bases", span.bases().size());
+            if (!span.gap().isEmpty()) {
+                fields.put("gapBefore", span.gap());
+            }
+            all.add(fields);
+        }
+        return JsonText.line(
+                new TreeMap<>(Map.of("spans", all, "damage", catalog.explainedDamage())));
+    }
+}

@@ -1,0 +1,117 @@
+package io.metastore.cli.tool.snapshot;
+
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.JsonText;
+import io.metastore.cli.tool.OutputOptions;
+import io.metastore.cli.tool.ProgressOption;
+import io.metastore.cli.tool.TextTable;
+import io.metastore.cli.tool.ToolContext;
+import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Location;
+import io.metastore.continuous.Verification;
+import io.metastore.continuous.WorkDirectory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Proves that a continuous backup can be restored. */
+@Command(
+        name = "verify",
+        description = {
+            "Proves that a continuous backup can be restored.",
+            "It loads each base, replays the changes after it, and compares all keys with the next"
+                    + " base. The exit code is 1 if something is wrong.%n"
+        })
+public final class BackupVerifyCommand implements Callable<Integer> {
+    private final ToolContext context;
+    private final List<Verification.Result> results = new ArrayList<>();
+
+    @Mixin private LocationOptions options = new LocationOptions();
+    @Mixin private OutputOptions output = new OutputOptions();
+    @Mixin private ProgressOption progress = new ProgressOption();
+    @Mixin private WorkOption work = new WorkOption();
+
+    @Parameters(paramLabel = "LOCATION", description = LocationOptions.DESCRIPTION)
+    private String location = "";
+
+    public BackupVerifyCommand(ToolContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        List<String> problems =
+                options.use(
+                        location, (shelf, key) -> verify(Catalog.read(Location.open(shelf, key))));
+        var table = new TextTable("base", "revision", "last revision", "compared", "ok");
+        List<Object> bases = new ArrayList<>();
+        for (Verification.Result result : results) {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("name", result.base().getName());
+            fields.put("revision", result.base().getRevision());
+            fields.put("lastRevision", result.lastRevision());
+            fields.put("compared", result.compared());
+            fields.put("ok", result.problem().isEmpty());
+            bases.add(fields);
+            table.row(fields.values().toArray());
+        }
+        context.console()
+                .print(
+                        switch (output.form()) {
+                            case simple ->
+                                    problems.isEmpty() ? "The backup can be restored.\n" : "";
+                            case table -> table.toString();
+                            case json ->
+                                    JsonText.line(
+                                            new TreeMap<>(
+                                                    Map.of("bases", bases, "problems", problems)));
+                        });
+        problems.forEach(context.console()::error);
+        return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
+    }
+
+    private List<String> verify(Catalog catalog) throws IOException {
+        try (WorkDirectory room = work.open();
+                var shown = new ReplayProgress(progress, context)) {
+            Verification.run(
+                    catalog,
+                    room.path(),
+                    shown.watchers(),
+                    result -> {
+                        shown.clear();
+                        add(result);
+                    });
+        }
+        List<String> problems = new ArrayList<>(catalog.explainedDamage());
+        results.stream()
+                .map(Verification.Result::problem)
+                .filter(text -> !text.isEmpty())
+                .forEach(problems::add);
+        if (problems.isEmpty() && results.isEmpty()) {
+            problems.add("there is no base yet");
+        }
+        return problems;
+    }
+
+    private void add(Verification.Result result) {
+        results.add(result);
+        if (output.form() == OutputOptions.Form.simple && result.problem().isEmpty()) {
+            context.console()
+                    .print(
+                            "base at revision %d%s: replayed to revision %d\n"
+                                    .formatted(
+                                            result.base().getRevision(),
+                                            result.compared()
+                                                    ? ", equal to the replay before it"
+                                                    : "",
+                                            result.lastRevision()));
+        }
+    }
+}

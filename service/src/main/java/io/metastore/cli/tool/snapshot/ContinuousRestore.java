@@ -1,0 +1,103 @@
+package io.metastore.cli.tool.snapshot;
+
+import io.metastore.backup.RestoreOptions;
+import io.metastore.cli.tool.ProgressOption;
+import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Location;
+import io.metastore.continuous.Replay;
+import io.metastore.continuous.RestorePoint;
+import io.metastore.datadir.RestoredDirectory;
+import io.metastore.datadir.RestoredState;
+import java.io.IOException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What {@code snapshot restore} does and says for a continuous backup. Used once. */
+final class ContinuousRestore {
+    private static final long BUMP = 1_000_000_000;
+
+    private final ToolContext context;
+    private final PointOptions wanted;
+    private final @Nullable Long givenBump;
+    private final boolean severalMembers;
+    private long revision;
+    private long timeline;
+    private long bump;
+    private String fixed = "";
+
+    /**
+     * @param givenBump null for the default
+     */
+    ContinuousRestore(
+            ToolContext context,
+            PointOptions wanted,
+            @Nullable Long givenBump,
+            boolean severalMembers) {
+        this.context = context;
+        this.wanted = wanted;
+        this.givenBump = givenBump;
+        this.severalMembers = severalMembers;
+    }
+
+    RestoredState run(
+            Location location,
+            RestoredDirectory fresh,
+            ProgressOption progress,
+            boolean disableAuth)
+            throws IOException {
+        Catalog catalog = Catalog.read(location);
+        RestorePoint point = wanted.find(catalog, context.console());
+        revision = point.revision();
+        timeline = point.chapter().getTimeline();
+        fixed = wanted.fixed(point);
+        if (severalMembers && !wanted.areFixed()) {
+            throw new ToolUsageException(
+                    "all members must be restored to the same point, and this one moves; use "
+                            + fixed);
+        }
+        long highest = catalog.head().header().getHighestRevision();
+        // A round number stays the same for all members while the old cluster goes on.
+        bump = givenBump == null ? (highest / BUMP + 2) * BUMP - revision : givenBump;
+        if (bump > 0 && bump <= highest - revision) {
+            context.console()
+                    .error(
+                            "warning: clients have seen revisions up to %d, and --bump-revision stays below; the default is safe"
+                                    .formatted(highest));
+        }
+        try (var shown = new ReplayProgress(progress, context)) {
+            return fresh.create(
+                    room -> new Replay(catalog, point, room, shown.watchers()),
+                    new RestoreOptions(false, bump),
+                    disableAuth);
+        }
+    }
+
+    void describe(Map<String, Object> fields) {
+        fields.put("timeline", timeline);
+        fields.put("restoredRevision", revision);
+        fields.put("bumpRevision", bump);
+    }
+
+    /**
+     * @param others the names of the other members
+     */
+    String notes(String others) {
+        String notes =
+                "The keys are those of revision %d of timeline %d.%s%n"
+                                .formatted(
+                                        revision,
+                                        timeline,
+                                        bump == 0
+                                                ? ""
+                                                : " The revision was raised, so that watchers start over.")
+                        + "Users, roles and passwords are those of that moment, too.\n";
+        return severalMembers
+                ? notes
+                        + "Restore %s with exactly these flags, then start each member:%n  %s --bump-revision %d%s%n"
+                                .formatted(
+                                        others, fixed, bump, bump == 0 ? "" : " --mark-compacted")
+                : notes;
+    }
+}

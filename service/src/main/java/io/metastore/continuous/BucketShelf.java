@@ -1,0 +1,72 @@
+package io.metastore.continuous;
+
+import io.metastore.s3.ObjectLocation;
+import io.metastore.s3.ObjectStore;
+import io.metastore.s3.ObjectUpload;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A location in S3.
+ *
+ * @param url {@code s3://bucket/} or {@code s3://bucket/prefix/}
+ * @param store closed together with this
+ */
+public record BucketShelf(String url, ObjectStore store) implements Shelf {
+    @Override
+    public void list(String folder, Consumer<String> names) {
+        store.list(object(folder), names);
+    }
+
+    @Override
+    public @Nullable InputStream open(String name) {
+        return store.read(object(name));
+    }
+
+    @Override
+    public boolean create(String name, byte[] content) {
+        return store.create(object(name), content);
+    }
+
+    @Override
+    public void write(String name, long bytesExpected, Content content) throws IOException {
+        try (ObjectUpload upload = store.upload(object(name), bytesExpected)) {
+            content.writeTo(
+                    new OutputStream() {
+                        @Override
+                        public void write(int one) {
+                            write(new byte[] {(byte) one}, 0, 1);
+                        }
+
+                        @Override
+                        public void write(byte[] bytes, int from, int count) {
+                            upload.write(ByteBuffer.wrap(bytes, from, count));
+                        }
+                    });
+            upload.complete();
+        }
+    }
+
+    @Override
+    public void delete(String name) {
+        store.delete(object(name));
+    }
+
+    @Override
+    public String show(String name) {
+        return url + name;
+    }
+
+    private ObjectLocation object(String name) {
+        return ObjectLocation.parse(url + name);
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

@@ -1,0 +1,310 @@
+package io.metastore.continuous;
+
+import com.google.protobuf.ByteString;
+import io.metastore.backup.LoadProgress;
+import io.metastore.continuous.LocationException.Damage;
+import io.metastore.disk.BackupDigest;
+import io.metastore.disk.PrivateFiles;
+import io.metastore.feed.Base;
+import io.metastore.feed.SegmentHeader;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** The files of a continuous backup: their names, checksums and encryption. Any thread. */
+public final class Location {
+    /** The file that makes a directory or a prefix a location. */
+    public static final String FORMAT = "format";
+
+    static final String SEGMENTS = "segments";
+    static final String BASES = "bases";
+    static final String MISSING = "is missing";
+    private static final String CHANGED = "is truncated or was changed";
+    private static final int VERSION = 1;
+    private static final int SHA256_BYTES = 32;
+    private static final int NUMBER_DIGITS = 12;
+    private static final Pattern FORMAT_TEXT =
+            Pattern.compile(
+                    "MetaStore continuous backup\nversion: (\\d{1,9})\n"
+                            + "(?:id: (\\S+)\nkey-check: (none|(?:\\p{XDigit}{2})+)\n\\z)?");
+
+    private final Shelf shelf;
+    private final @Nullable BackupKey key;
+    private final String id;
+
+    private Location(Shelf shelf, @Nullable BackupKey key, String id) {
+        this.shelf = shelf;
+        this.key = key;
+        this.id = id;
+    }
+
+    /** Opens a location for reading. The caller closes the shelf. */
+    public static Location open(Shelf shelf, @Nullable BackupKey key) throws IOException {
+        byte[] format = read(shelf, FORMAT);
+        if (format == null) {
+            throw new LocationException(
+                    "there is no continuous backup at %s: %s is missing"
+                            .formatted(shelf.show(""), shelf.show(FORMAT)));
+        }
+        Matcher text = FORMAT_TEXT.matcher(new String(format, StandardCharsets.UTF_8));
+        if (text.lookingAt() && Integer.parseInt(text.group(1)) > VERSION) {
+            throw new LocationException(
+                    "%s has version %s, and this program reads up to %d; use a newer MetaStore"
+                            .formatted(shelf.show(FORMAT), text.group(1), VERSION));
+        }
+        if (!text.lookingAt() || text.group(2) == null) {
+            throw new Damage(shelf.show(FORMAT), CHANGED);
+        }
+        var location = new Location(shelf, key, text.group(2));
+        location.checkKey(text.group(3));
+        return location;
+    }
+
+    private void checkKey(String check) {
+        if (check.equals("none") != (key == null)) {
+            throw new LocationException(
+                    shelf.show("")
+                            + (key == null
+                                    ? " is encrypted; name its key with --key-file"
+                                    : " is not encrypted; leave out --key-file, or use a new"
+                                            + " location"));
+        }
+        try {
+            if (key != null) {
+                plain(FORMAT, new ByteArrayInputStream(HexFormat.of().parseHex(check))).read();
+            }
+        } catch (IOException e) {
+            throw new LocationException(
+                    "wrong key: %s was encrypted with another one".formatted(shelf.show("")));
+        }
+    }
+
+    /** Opens a location for writing, and creates it if there is none. */
+    public static Location create(Shelf shelf, @Nullable BackupKey key) throws IOException {
+        var fresh = new Location(shelf, key, UUID.randomUUID().toString());
+        if (read(shelf, FORMAT) == null && fresh.segmentNumbers().length == 0) {
+            var check = new ByteArrayOutputStream();
+            fresh.seal(FORMAT, check, out -> {});
+            String text =
+                    "MetaStore continuous backup\nversion: %s\nid: %s\nkey-check: %s\n"
+                            .formatted(
+                                    VERSION,
+                                    fresh.id,
+                                    key == null
+                                            ? "none"
+                                            : HexFormat.of().formatHex(check.toByteArray()));
+            shelf.create(FORMAT, text.getBytes(StandardCharsets.UTF_8));
+        }
+        Location location = open(shelf, key);
+        if (shelf.create(FORMAT, Objects.requireNonNull(read(shelf, FORMAT)))) {
+            throw new LocationException(
+                    shelf.show("")
+                            + " ignores If-None-Match, so two agents could overwrite each other's"
+                            + " segments; use another store or a directory");
+        }
+        return location;
+    }
+
+    static String segmentName(long number) {
+        return SEGMENTS + "/" + digits(number);
+    }
+
+    private static String digits(long number) {
+        return String.format(Locale.ROOT, "%0" + NUMBER_DIGITS + "d", number);
+    }
+
+    /** The number at the start of the name of a segment or base; -1 for files of others. */
+    static long number(String name) {
+        return name.matches("\\d{12}([.-].*)?") ? Long.parseLong(name, 0, NUMBER_DIGITS, 10) : -1;
+    }
+
+    /** In ascending order. */
+    long[] segmentNumbers() throws IOException {
+        LongStream.Builder numbers = LongStream.builder();
+        shelf.list(
+                SEGMENTS, name -> numbers.add(name.length() == NUMBER_DIGITS ? number(name) : 0));
+        return numbers.build().filter(number -> number > 0).sorted().toArray();
+    }
+
+    /** The content of a segment's file. */
+    byte[] encode(SegmentHeader header, ByteArrayOutputStream body) throws IOException {
+        var file = new ByteArrayOutputStream(body.size());
+        seal(
+                segmentName(header.getNumber()),
+                file,
+                out -> {
+                    header.writeDelimitedTo(out);
+                    body.writeTo(out);
+                });
+        file.write(sha256().digest(file.toByteArray()));
+        return file.toByteArray();
+    }
+
+    /** The checksum at the end of a segment's file. */
+    static ByteString checksum(byte[] file) {
+        return ByteString.copyFrom(file, file.length - SHA256_BYTES, SHA256_BYTES);
+    }
+
+    /** Stores a segment. Returns false if another writer has taken its number. */
+    public boolean store(long number, byte[] file) throws IOException {
+        String name = segmentName(number);
+        // If a response was lost, the request was repeated and has found its own result.
+        return shelf.create(name, file) || Arrays.equals(read(shelf, name), file);
+    }
+
+    /** Reads a segment; null if it does not exist. */
+    public @Nullable Segment find(long number) throws IOException {
+        String name = segmentName(number);
+        byte[] file = read(shelf, name);
+        if (file == null) {
+            return null;
+        }
+        int length = file.length - SHA256_BYTES;
+        MessageDigest digest = sha256();
+        digest.update(file, 0, Math.max(0, length));
+        if (length <= 0 || !ByteString.copyFrom(digest.digest()).equals(checksum(file))) {
+            throw damage(name, CHANGED);
+        }
+        try (InputStream in = plain(name, new ByteArrayInputStream(file, 0, length))) {
+            SegmentHeader header = SegmentHeader.parseDelimitedFrom(in);
+            if (header == null || header.getNumber() != number) {
+                throw damage(name, "is another segment");
+            }
+            return new Segment(header, checksum(file), ByteString.readFrom(in));
+        } catch (IOException e) {
+            throw damage(name, CHANGED);
+        }
+    }
+
+    Segment segment(long number) throws IOException {
+        Segment segment = find(number);
+        if (segment == null) {
+            throw damage(segmentName(number), MISSING);
+        }
+        return segment;
+    }
+
+    /**
+     * Stores a snapshot. It counts once a segment names the result.
+     *
+     * @param base with the revision, the first segment and the time
+     */
+    public Base storeBase(Path snapshot, Base.Builder base) throws IOException {
+        String name =
+                "%s/%s-%s.db".formatted(BASES, digits(base.getFirstSegment()), UUID.randomUUID());
+        long bytes = Files.size(snapshot);
+        shelf.write(name, bytes, file -> seal(name, file, out -> Files.copy(snapshot, out)));
+        return base.setName(name).setBytes(bytes).setSha256(end(snapshot)).build();
+    }
+
+    /** Copies a base to a file and checks it. */
+    void fetch(Base base, Path snapshot, LoadProgress progress) throws IOException {
+        InputStream stored = shelf.open(base.getName());
+        if (stored == null) {
+            throw damage(base.getName(), MISSING);
+        }
+        var digest = new BackupDigest();
+        try (InputStream in = plain(base.getName(), stored);
+                OutputStream out = Channels.newOutputStream(PrivateFiles.create(snapshot))) {
+            for (byte[] part = next(in, base); part.length > 0; part = next(in, base)) {
+                out.write(part);
+                digest.update(ByteBuffer.wrap(part));
+                progress.at("reading the base:", digest.totalBytes(), base.getBytes());
+            }
+        }
+        if (digest.totalBytes() != base.getBytes()
+                || digest.mismatch().isPresent()
+                || !end(snapshot).equals(base.getSha256())) {
+            throw damage(base.getName(), CHANGED);
+        }
+    }
+
+    private byte[] next(InputStream in, Base base) {
+        try {
+            return in.readNBytes(1 << 18);
+        } catch (IOException e) {
+            throw damage(base.getName(), CHANGED + ", or cannot be read");
+        }
+    }
+
+    private static ByteString end(Path snapshot) throws IOException {
+        try (InputStream in = Files.newInputStream(snapshot)) {
+            in.skipNBytes(Files.size(snapshot) - SHA256_BYTES);
+            return ByteString.readFrom(in);
+        }
+    }
+
+    /** Deletes the segments before a number, the bases that need them, and what crashes left. */
+    public void deleteBefore(long oldest) throws IOException {
+        for (String folder : List.of(BASES, SEGMENTS)) {
+            List<String> names = new ArrayList<>();
+            shelf.list(
+                    folder,
+                    name -> {
+                        if (number(name) > 0 && number(name) < oldest) {
+                            names.add(folder + "/" + name);
+                        }
+                    });
+            for (String name : names) {
+                shelf.delete(name);
+            }
+        }
+    }
+
+    Shelf shelf() {
+        return shelf;
+    }
+
+    Damage damage(String name, String problem) {
+        return new Damage(shelf.show(name), problem);
+    }
+
+    /** A file cannot be passed off as another one, also not as one of another location. */
+    private void seal(String name, OutputStream file, Shelf.Content content) throws IOException {
+        if (key == null) {
+            content.writeTo(file);
+            return;
+        }
+        try (OutputStream out = key.encrypting(file, id + "/" + name)) {
+            content.writeTo(out);
+        }
+    }
+
+    private InputStream plain(String name, InputStream file) throws IOException {
+        return key == null ? file : key.decrypting(file, id + "/" + name);
+    }
+
+    private static byte @Nullable [] read(Shelf shelf, String name) throws IOException {
+        try (InputStream in = shelf.open(name)) {
+            return in == null ? null : in.readAllBytes();
+        }
+    }
+
+    public static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,251 @@
+package io.metastore.continuous;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.EtcdException;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.apply.ChangeReplay;
+import io.metastore.apply.StateStores;
+import io.metastore.backup.BackupReader;
+import io.metastore.backup.LoadProgress;
+import io.metastore.backup.RestoreOptions;
+import io.metastore.backup.RevisionBump;
+import io.metastore.backup.StateSource;
+import io.metastore.continuous.LocationException.Damage;
+import io.metastore.disk.DirectoryTree;
+import io.metastore.disk.PrivateFiles;
+import io.metastore.disk.UnpackedLibrary;
+import io.metastore.engine.Engine;
+import io.metastore.engine.WriteBatch;
+import io.metastore.engine.rocksdb.RocksDbEngine;
+import io.metastore.feed.Base;
+import io.metastore.feed.Changes;
+import io.metastore.feed.SegmentHeader;
+import io.metastore.lease.Lease;
+import io.metastore.lease.LeaseStore;
+import io.metastore.lease.LeaseWriter;
+import io.metastore.mvcc.Compactor;
+import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.ReadTxn;
+import io.metastore.mvcc.row.KeyMetadata;
+import io.metastore.mvcc.row.KeyRange;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The state at a point: its base, and the changes up to it. Used once, by one thread. */
+public final class Replay implements StateSource {
+    private static final int BATCH_BYTES = 1024 * 1024;
+    private static final int ROWS_AT_ONCE = 1000;
+    private static final long ENGINE_MEMORY_BYTES = 128L * 1024 * 1024;
+
+    /** Receives the progress, in bytes for the base and in revisions after it. */
+    public record Watchers(LoadProgress base, LoadProgress revisions) {
+        public static final Watchers NONE = new Watchers(LoadProgress.NONE, LoadProgress.NONE);
+    }
+
+    private final Location location;
+    private final RestorePoint point;
+    private final Base base;
+    private final Path room;
+    private final Watchers progress;
+    private @Nullable SegmentHeader good;
+    private Set<Long> pauses = Set.of();
+    private Consumer<MvccStore> onPause = keys -> {};
+
+    /**
+     * @param room a directory for the base, created if needed; the caller deletes it
+     */
+    public Replay(Catalog catalog, RestorePoint point, Path room, Watchers progress) {
+        this.location = catalog.location();
+        this.point = point;
+        this.base = point.chapter().getBase();
+        this.room = room;
+        this.progress = progress;
+        for (SegmentHeader chapter : catalog.chapters()) {
+            if (chapter.getNumber() < point.chapter().getChapter()
+                    && !chapter.getBase().equals(base)) {
+                good = chapter;
+            }
+        }
+    }
+
+    /** Shows the keys to a visitor when the replay is at one of these revisions. */
+    void pauseAt(Set<Long> revisions, Consumer<MvccStore> visitor) {
+        pauses = revisions;
+        onPause = visitor;
+    }
+
+    /** Passes on the keys with a prefix, without making a data directory. */
+    public void visit(ByteString prefix, Consumer<KeyValue> visitor) throws IOException {
+        try (Engine engine = temporaryEngine()) {
+            load(engine, RestoreOptions.DEFAULT);
+            visit(new MvccStore(engine), prefix, visitor);
+        }
+    }
+
+    Engine temporaryEngine() throws IOException {
+        UnpackedLibrary.loadRocksDb();
+        Path state = PrivateFiles.createDirectory(room).resolve("state");
+        DirectoryTree.delete(state);
+        return RocksDbEngine.open(
+                Files.createDirectory(state), ENGINE_MEMORY_BYTES, KeyMetadata::ofRow);
+    }
+
+    static void visit(MvccStore keys, ByteString prefix, Consumer<KeyValue> visitor) {
+        try (ReadTxn read = keys.read()) {
+            read.visit(
+                    prefix.isEmpty() ? KeyRange.everything() : KeyRange.ofPrefix(prefix),
+                    version -> {
+                        visitor.accept(version);
+                        return true;
+                    });
+        }
+    }
+
+    @Override
+    public void load(Engine engine, RestoreOptions options) {
+        try {
+            Path file = PrivateFiles.createDirectory(room).resolve("base.db");
+            location.fetch(base, file, progress.base());
+            try (BackupReader reader = BackupReader.open(file, progress.base())) {
+                // Fetching has checked the digest.
+                reader.load(engine, new RestoreOptions(true, 0));
+            }
+            Files.delete(file);
+            StateStores stores = StateStores.of(engine);
+            try (var batches = new Batches(engine, stores)) {
+                replay(batches);
+            }
+            startAfresh(engine, stores);
+        } catch (Damage e) {
+            throw new LocationException(e.getMessage() + RestorePoint.lastGood(good));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot replay the backup", e);
+        }
+        RevisionBump.apply(engine, options.bumpRevision());
+        engine.flush();
+    }
+
+    private void replay(Batches batches) throws IOException {
+        batches.commit(true);
+        Segment previous = null;
+        boolean more = true;
+        for (long number = base.getFirstSegment(); more; number++) {
+            Segment segment = location.segment(number);
+            SegmentHeader header = segment.header();
+            String name = Location.segmentName(number);
+            if (header.getRun() != point.chapter().getRun()
+                    || (previous != null
+                            && !previous.sha256().equals(header.getPreviousSha256()))) {
+                throw location.damage(name, "does not belong to the segment before it");
+            }
+            try {
+                more =
+                        segment.visit(step -> step(step, batches))
+                                && (point.timeMillis() > 0
+                                        || header.getPosition().getRevision() < point.revision());
+            } catch (IOException | IllegalArgumentException | EtcdException e) {
+                throw location.damage(name, "cannot be replayed: " + e.getMessage());
+            }
+            good = header.getBase().equals(base) ? header : good;
+            previous = segment;
+        }
+        batches.commit(false);
+        if (batches.stores.keys().revision() != point.revision()) {
+            throw location.damage(base.getName(), "does not lead to revision " + point.revision());
+        }
+    }
+
+    /** Returns false at the point. A revision includes its first mark, with leases and users. */
+    private boolean step(Changes step, Batches batches) {
+        long revision = step.getRevision();
+        if (revision > point.revision()) {
+            return false;
+        }
+        boolean inBase = revision <= base.getRevision();
+        batches.apply(inBase ? step.toBuilder().clearEvents().build() : step);
+        if (!inBase
+                && step.getTimeMillis() == 0
+                && !step.getPartial()
+                && pauses.contains(revision)) {
+            batches.commit(true);
+        }
+        progress.revisions()
+                .at(
+                        "replaying:",
+                        Math.max(0, revision - base.getRevision()),
+                        point.revision() - base.getRevision());
+        return step.getTimeMillis() == 0
+                || revision < point.revision()
+                || step.getTimeMillis() < point.timeMillis();
+    }
+
+    /** Alarms were those of other members, and the owners of leases need time to come back. */
+    private static void startAfresh(Engine engine, StateStores stores) {
+        List<Lease> leases = LeaseStore.all(engine);
+        for (int from = 0; from <= leases.size(); from += ROWS_AT_ONCE) {
+            try (WriteBatch batch = engine.begin()) {
+                stores.alarms().raised().forEach(alarm -> stores.alarms().clear(batch, alarm));
+                LeaseWriter writer = stores.leases().write(batch);
+                leases.subList(from, Math.min(leases.size(), from + ROWS_AT_ONCE))
+                        .forEach(lease -> writer.keepAlive(lease.id()));
+                batch.commit();
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        // The caller deletes the room.
+    }
+
+    /** Writes in batches, and compacts as the cluster did, so that the state has the same size. */
+    private final class Batches implements AutoCloseable {
+        private final Engine engine;
+        private final StateStores stores;
+        private final Compactor compactor;
+        private WriteBatch batch;
+        private ChangeReplay replay;
+        private long bytes;
+
+        Batches(Engine engine, StateStores stores) {
+            this.engine = engine;
+            this.stores = stores;
+            this.compactor = new Compactor(stores.keys(), ROWS_AT_ONCE);
+            this.batch = engine.begin();
+            this.replay = new ChangeReplay(stores, batch);
+        }
+
+        void apply(Changes step) {
+            replay.apply(step);
+            bytes += step.getSerializedSize();
+            if (bytes >= BATCH_BYTES && !step.getPartial()) {
+                commit(false);
+            }
+        }
+
+        void commit(boolean pause) {
+            batch.commit();
+            batch.close();
+            for (boolean more = true; more; ) {
+                more = compactor.step();
+            }
+            if (pause) {
+                onPause.accept(stores.keys());
+            }
+            batch = engine.begin();
+            replay = new ChangeReplay(stores, batch);
+            bytes = 0;
+        }
+
+        @Override
+        public void close() {
+            batch.close();
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package io.metastore.continuous;
+
+import io.metastore.feed.AccessVersion;
+import io.metastore.feed.Base;
+import io.metastore.feed.Changes;
+import io.metastore.feed.Mark;
+import io.metastore.feed.Position;
+import io.metastore.feed.SegmentHeader;
+import io.metastore.feed.SegmentHeaderOrBuilder;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Cuts the feed into segments, and the segments into chapters. Used by one thread. */
+public final class SegmentWriter {
+    /** A longer time without a mark ends a chapter, so that it is listed as a gap. */
+    static final long PAUSE_MILLIS_MAX = 10_000;
+
+    /** Before compression. A revision is never divided, so a segment can be larger. */
+    private static final int SEGMENT_BYTES = 8 * 1024 * 1024;
+
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    /** Receives the finished segments, in order. */
+    @FunctionalInterface
+    public interface Target {
+        void accept(SegmentHeader header, byte[] file) throws IOException;
+    }
+
+    private final Location location;
+    private final Target target;
+
+    /** The header of the open segment while it is empty. */
+    private SegmentHeader empty;
+
+    private SegmentHeader.Builder header;
+    private ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+    private @Nullable OutputStream body;
+    private long bodyBytes;
+    private boolean partial;
+    private long dueMillis;
+    private @Nullable Base nextBase;
+
+    /** Continues after the newest segment, or with a gap if that one is damaged. */
+    public SegmentWriter(Location location, Catalog catalog, Duration interval, Target target) {
+        this.location = location;
+        this.target = target;
+        Segment head = catalog.head();
+        header = head.header().toBuilder().setNumber(catalog.lastNumber() + 1);
+        header.setPreviousSha256(head.sha256()).setIntervalMillis(interval.toMillis());
+        if (header.getTimeline() == 0 || head.header().getNumber() != catalog.lastNumber()) {
+            beginRun(header.getTimeline() == 0);
+        } else if (!catalog.isRestorable(head.header())) {
+            // Only a new base makes the following segments useful.
+            header.clearBase().clearFirstMark().setChapter(header.getNumber());
+        }
+        empty = header.build();
+    }
+
+    /** The header that the open segment would get now. */
+    public SegmentHeaderOrBuilder state() {
+        return header;
+    }
+
+    /**
+     * Adds the next step of the feed.
+     *
+     * @param position that of the reader after this step
+     */
+    public void add(Changes changes, Position position) throws IOException {
+        add(changes, position, header.getAccess());
+    }
+
+    /** Adds a mark that carries this version of the users. */
+    public void add(Changes changes, Position position, AccessVersion access) throws IOException {
+        Changes step = changes.getTimeMillis() == 0 ? changes : mark(changes);
+        if (body == null) {
+            body = new BufferedOutputStream(new FastGzip(compressed), BUFFER_BYTES);
+        }
+        step.writeDelimitedTo(body);
+        bodyBytes += step.getSerializedSize();
+        partial = step.getPartial();
+        header.setPosition(position)
+                .setAccess(access)
+                .setHighestRevision(Math.max(header.getHighestRevision(), step.getRevision()));
+        if (step.getTimeMillis() > dueMillis) {
+            // Marks do not come exactly on time.
+            long interval = header.getIntervalMillis();
+            dueMillis = step.getTimeMillis() + interval - Math.min(interval, 1000) / 2;
+            seal();
+        } else if (bodyBytes >= SEGMENT_BYTES && !partial) {
+            seal();
+        }
+    }
+
+    private Changes mark(Changes changes) throws IOException {
+        long last = header.getLastMark().getTimeMillis();
+        // If the clock was set back, a later time is safe: it still has no change after it.
+        long time = Math.max(changes.getTimeMillis(), last + 1);
+        boolean based = nextBase != null && nextBase.getRevision() <= changes.getRevision();
+        if (based || time - last > PAUSE_MILLIS_MAX) {
+            seal();
+            header.setChapter(header.getNumber()).clearFirstMark();
+        }
+        if (based) {
+            header.setBase(Objects.requireNonNull(nextBase));
+            nextBase = null;
+        }
+        header.setLastMark(
+                Mark.newBuilder().setRevision(changes.getRevision()).setTimeMillis(time));
+        if (!header.hasFirstMark()) {
+            header.setFirstMark(header.getLastMark());
+            dueMillis = 0;
+        }
+        return changes.toBuilder().setTimeMillis(time).build();
+    }
+
+    /** Begins a chapter with this base, at the next mark that has reached its revision. */
+    public void useBase(Base base) {
+        nextBase = base;
+    }
+
+    /** Whether a base waits for its chapter. */
+    public boolean hasNextBase() {
+        return nextBase != null;
+    }
+
+    /** Gives up the segments before this one. They may be deleted when a stored header says so. */
+    public void keepFrom(long oldest) {
+        header.setOldestSegment(Math.max(oldest, header.getOldestSegment()));
+    }
+
+    /** The feed cannot continue at its position. What follows needs a new base. */
+    public void breakOff(boolean otherHistory) throws IOException {
+        seal();
+        beginRun(otherHistory);
+    }
+
+    private void beginRun(boolean otherHistory) {
+        nextBase = null;
+        header.setTimeline(header.getTimeline() + (otherHistory ? 1 : 0))
+                .setRun(header.getNumber())
+                .setChapter(header.getNumber())
+                .clearBase()
+                .clearFirstMark()
+                .clearPosition()
+                .clearAccess();
+    }
+
+    /**
+     * Ends the open segment. If it ends in the middle of a revision or the target fails, it is
+     * dropped, and the position goes back to its start.
+     */
+    public void seal() throws IOException {
+        if (body == null) {
+            return;
+        }
+        try {
+            body.close();
+            if (!partial) {
+                SegmentHeader done = header.build();
+                byte[] file = location.encode(done, compressed);
+                target.accept(done, file);
+                header.setNumber(done.getNumber() + 1).setPreviousSha256(Location.checksum(file));
+                empty = header.build();
+            }
+        } finally {
+            header = empty.toBuilder();
+            compressed = new ByteArrayOutputStream();
+            body = null;
+            bodyBytes = 0;
+            partial = false;
+        }
+    }
+
+    private static final class FastGzip extends GZIPOutputStream {
+        FastGzip(OutputStream out) throws IOException {
+            super(out, BUFFER_BYTES);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
+    }
+}

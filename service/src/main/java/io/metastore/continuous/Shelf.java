@@ -1,0 +1,37 @@
+package io.metastore.continuous;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Files that appear whole and never change. Names are relative to the location. Any thread. */
+public interface Shelf extends AutoCloseable {
+    /** Writes the content of a file. */
+    @FunctionalInterface
+    interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    /** Passes on the names in a folder, without the folder and in any order. */
+    void list(String folder, Consumer<String> names) throws IOException;
+
+    /** Opens a file; null if it does not exist. */
+    @Nullable InputStream open(String name) throws IOException;
+
+    /** Creates a small file, unless it exists. Of several who try, one gets true. */
+    boolean create(String name, byte[] content) throws IOException;
+
+    /** Creates a large file, whose name nobody else uses. */
+    void write(String name, long bytesExpected, Content content) throws IOException;
+
+    /** Deletes a file, if it exists. */
+    void delete(String name) throws IOException;
+
+    /** The full name of a file, for users. */
+    String show(String name);
+
+    @Override
+    void close();
+}

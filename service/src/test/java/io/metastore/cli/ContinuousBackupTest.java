@@ -1,0 +1,326 @@
+package io.metastore.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.Event;
+import io.metastore.backup.BackupWriter;
+import io.metastore.backup.RevisionBump;
+import io.metastore.continuous.BackupKey;
+import io.metastore.continuous.Catalog;
+import io.metastore.continuous.DirectoryShelf;
+import io.metastore.continuous.Location;
+import io.metastore.continuous.SegmentWriter;
+import io.metastore.engine.Snapshot;
+import io.metastore.engine.WriteBatch;
+import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.feed.Base;
+import io.metastore.feed.Changes;
+import io.metastore.feed.Position;
+import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.WriteTxn;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The commands for a location that a made-up feed has filled: one put and one mark per second. */
+class ContinuousBackupTest {
+    private static final Instant START = Instant.parse("2020-01-05T09:41:00Z");
+    private static final String KEY = "KioqKioqKioqKioqKioqKioqKioqKioqKioqKioqKio=";
+
+    @TempDir private Path directory;
+    private final ToolRun tool = new ToolRun();
+
+    /** A cluster with one key, and its agent. */
+    private final class Feed {
+        final Location location;
+        final SegmentWriter writer;
+        final MemoryEngine engine = new MemoryEngine();
+        final MvccStore keys = new MvccStore(engine);
+        int second;
+
+        Feed(@Nullable BackupKey key) throws IOException {
+            location = Location.create(new DirectoryShelf(place()), key);
+            writer =
+                    new SegmentWriter(
+                            location,
+                            Catalog.read(location),
+                            Duration.ofSeconds(2),
+                            (header, file) -> location.store(header.getNumber(), file));
+            base();
+        }
+
+        void base() throws IOException {
+            var bytes = new ByteArrayOutputStream();
+            try (Snapshot snapshot = engine.snapshot()) {
+                bytes.write(BackupWriter.of(snapshot).writeDatabase(Channels.newChannel(bytes)));
+            }
+            Path file = Files.write(directory.resolve("base.db"), bytes.toByteArray());
+            writer.useBase(
+                    location.storeBase(
+                            file,
+                            Base.newBuilder()
+                                    .setRevision(keys.revision())
+                                    .setFirstSegment(writer.state().getNumber())));
+            mark();
+        }
+
+        Changes.Builder write(String value) {
+            try (WriteBatch batch = engine.begin()) {
+                WriteTxn txn = keys.write(batch);
+                txn.put(ByteString.copyFromUtf8("k"), ByteString.copyFromUtf8(value), 0);
+                Event event = Event.newBuilder().setKv(txn.changes().get(0).kv()).build();
+                txn.end();
+                batch.commit();
+                return Changes.newBuilder().setRevision(keys.revision()).addEvents(event);
+            }
+        }
+
+        /** Each value is the second in which it is first seen. */
+        void puts(int count) throws IOException {
+            for (int i = 0; i < count; i++) {
+                add(write("at" + second));
+                mark();
+            }
+        }
+
+        void mark() throws IOException {
+            add(
+                    Changes.newBuilder()
+                            .setRevision(keys.revision())
+                            .setTimeMillis(START.plusSeconds(second++).toEpochMilli() - 50));
+        }
+
+        void add(Changes.Builder step) throws IOException {
+            writer.add(step.build(), Position.newBuilder().setRevision(keys.revision()).build());
+        }
+    }
+
+    /** Segment 1 has second 0 and revision 1, and each further one two more of both. */
+    private Feed tenSeconds() throws IOException {
+        var feed = new Feed(null);
+        feed.puts(10);
+        return feed;
+    }
+
+    private Path place() {
+        return directory.resolve("location");
+    }
+
+    private Path segment(int number) {
+        return place().resolve("segments/%012d".formatted(number));
+    }
+
+    private int run(String command, String... flags) {
+        List<String> words = new ArrayList<>(List.of(command.split(" ")));
+        words.add(place().toString());
+        words.addAll(List.of(flags));
+        return tool.run(words.toArray(String[]::new));
+    }
+
+    private String value(String... flags) {
+        assertThat(run("export --backup", flags)).as(tool.err()).isZero();
+        return tool.out().replaceAll("(?s).*\"value\":\"(\\w*)\".*", "$1");
+    }
+
+    private String failure(String... flags) {
+        assertThat(run("export --backup", flags)).as(tool.out()).isOne();
+        return tool.err();
+    }
+
+    private static String at(int second) {
+        return "--to-time=" + START.plusSeconds(second);
+    }
+
+    @Test
+    void a_time_means_the_last_mark_before_it() throws IOException {
+        tenSeconds();
+        assertThat(value(at(3))).isEqualTo("at3");
+        assertThat(tool.err()).contains("is revision 4 of timeline 1");
+        assertThat(value(at(4))).isEqualTo("at4");
+        assertThat(value("--to-revision=8")).isEqualTo("at7");
+        assertThat(value()).isEqualTo("at10");
+        assertThat(failure(at(-1)))
+                .contains("is not in the backup; the next good point is revision 1");
+        assertThat(failure(at(11)))
+                .contains("is not in the backup; the last good point is revision 11");
+    }
+
+    @Test
+    void a_pause_has_revisions_but_no_times() throws IOException {
+        Feed feed = tenSeconds();
+        feed.add(feed.write("unseen"));
+        feed.second = 60;
+        feed.puts(3);
+        assertThat(failure(at(30))).contains("is not in the backup");
+        assertThat(value("--to-revision=12")).isEqualTo("unseen");
+        assertThat(run("backup list", "-w=json")).isZero();
+        assertThat(tool.out())
+                .contains("\"from\":\"2020-01-05T09:41:00Z\",\"until\":\"2020-01-05T09:41:09Z\"")
+                .contains(
+                        "\"lastRevision\":15,\"bases\":1,\"gapBefore\":\"times are missing, but no revisions\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"missing", "truncated", "empty", "changed", "replaced"})
+    void damage_is_named_with_the_last_good_point(String how) throws IOException {
+        tenSeconds();
+        byte[] bytes = Files.readAllBytes(segment(4));
+        bytes[bytes.length / 2] ^= how.equals("changed") ? (byte) 1 : 0;
+        switch (how) {
+            case "missing" -> Files.delete(segment(4));
+            case "truncated" -> Files.write(segment(4), Arrays.copyOf(bytes, bytes.length - 1));
+            case "empty" -> Files.write(segment(4), new byte[0]);
+            case "replaced" -> Files.write(segment(4), Files.readAllBytes(segment(3)));
+            default -> Files.write(segment(4), bytes);
+        }
+        String[] named = {segment(4).toString(), "the last good point is revision 5 of timeline 1"};
+        assertThat(failure()).contains(named);
+        assertThat(failure(at(5))).contains(named);
+        assertThat(run("backup verify")).isOne();
+        assertThat(tool.err()).contains(named);
+        assertThat(value("--to-revision=5")).isEqualTo("at4");
+    }
+
+    @Test
+    void a_damaged_end_is_not_taken_for_the_end() throws IOException {
+        tenSeconds();
+        Files.write(segment(6), new byte[40]);
+        assertThat(failure()).contains(segment(6).toString(), "the last good point is revision 9");
+        assertThat(run("backup list")).isOne();
+    }
+
+    @Test
+    void verify_compares_the_replay_with_the_next_base() throws IOException {
+        Feed feed = tenSeconds();
+        feed.base();
+        assertThat(run("backup verify")).as(tool.err()).isZero();
+        assertThat(tool.out()).contains("base at revision 11, equal to the replay before it");
+
+        Changes.Builder lie = feed.write("true");
+        lie.getEventsBuilder(0).getKvBuilder().setValue(ByteString.copyFromUtf8("false"));
+        feed.add(lie);
+        feed.base();
+        assertThat(run("backup verify")).isOne();
+        assertThat(tool.err()).contains("has other keys than the changes before it lead to");
+    }
+
+    @Test
+    void half_a_revision_is_never_stored() throws IOException {
+        Feed feed = tenSeconds();
+        feed.add(feed.write("half").setPartial(true));
+        feed.writer.seal();
+        assertThat(feed.writer.state().getPosition().getRevision()).isEqualTo(11);
+        assertThat(segment(7)).doesNotExist();
+    }
+
+    @Test
+    void retention_keeps_the_base_before_the_oldest_time() throws IOException {
+        Feed feed = tenSeconds();
+        feed.base();
+        feed.puts(4);
+        Catalog catalog = Catalog.read(feed.location);
+        assertThat(catalog.firstSegmentFor(START.plusSeconds(10).toEpochMilli())).isOne();
+        long oldest = catalog.firstSegmentFor(Long.MAX_VALUE);
+        feed.writer.keepFrom(oldest);
+        feed.puts(2);
+        feed.location.deleteBefore(oldest);
+
+        assertThat(place().resolve("bases").toFile().list()).hasSize(1);
+        assertThat(segment(6)).doesNotExist();
+        assertThat(run("backup verify")).as(tool.err()).isZero();
+        assertThat(value(at(12))).isEqualTo("at12");
+        assertThat(failure(at(5))).contains("the next good point is revision 11");
+    }
+
+    @Test
+    void of_two_writers_one_gets_the_number() throws IOException {
+        Feed feed = tenSeconds();
+        assertThat(feed.location.store(6, Files.readAllBytes(segment(6)))).isTrue();
+        assertThat(feed.location.store(6, Files.readAllBytes(segment(5)))).isFalse();
+        assertThat(value()).isEqualTo("at10");
+    }
+
+    @Test
+    void a_restore_counts_from_the_highest_revision_of_all_timelines() throws IOException {
+        Feed feed = tenSeconds();
+        feed.writer.breakOff(true);
+        RevisionBump.apply(feed.engine, 2_000_000_000);
+        feed.base();
+        String data = "--data-dir=" + directory.resolve("data");
+        String[] two = {
+            data, "--name=a", "--initial-cluster=a=http://a:1,b=http://b:1", "--timeline=1"
+        };
+        assertThat(run("snapshot restore", two)).isEqualTo(2);
+        assertThat(tool.err()).contains("use --timeline 1 --to-revision 11");
+
+        two[3] = at(3);
+        assertThat(run("snapshot restore", two)).as(tool.err()).isZero();
+        assertThat(tool.out())
+                .contains("Restored 1 keys at revision 4000000000")
+                .contains(
+                        "--timeline 1 --to-time 2020-01-05T09:41:03Z --bump-revision 3999999996 --mark-compacted");
+        assertThat(tool.run("check", directory.resolve("data").toString())).as(tool.out()).isZero();
+    }
+
+    @Test
+    void a_revision_of_two_timelines_needs_a_choice() throws IOException {
+        tenSeconds();
+        var other = new Feed(null);
+        other.writer.breakOff(true);
+        other.base();
+        other.add(other.write("other"));
+        other.writer.seal();
+        assertThat(failure("--to-revision=2")).contains("choose one with --timeline");
+        assertThat(value("--to-revision=2", "--timeline=2")).isEqualTo("other");
+    }
+
+    @Test
+    void a_key_hides_everything_and_a_wrong_one_is_named() throws IOException {
+        Path key = Files.writeString(directory.resolve("key"), "\uFEFF" + KEY + " \r\n\r\n");
+        Feed feed = new Feed(BackupKey.read(key));
+        feed.add(feed.write("secret"));
+        feed.base();
+        try (Stream<Path> files = Files.walk(place())) {
+            for (Path file : files.toList()) {
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                        .endsWith("------");
+                if (Files.isRegularFile(file)) {
+                    // The second is how a gzip stream begins.
+                    assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+                            .doesNotContain("secret", "\u001f\u008b\b\0");
+                }
+            }
+        }
+        assertThat(value("--key-file=" + key)).isEqualTo("secret");
+        assertThat(failure()).contains("is encrypted; name its key with --key-file");
+        Files.writeString(key, "00".repeat(32));
+        assertThat(failure("--key-file=" + key)).contains("wrong key");
+        Files.writeString(key, "my password");
+        assertThat(failure("--key-file=" + key))
+                .contains("is no key file")
+                .doesNotContain("my password");
+    }
+
+    @Test
+    void a_newer_format_is_rejected() throws IOException {
+        tenSeconds();
+        Files.writeString(place().resolve("format"), "MetaStore continuous backup\nversion: 2\n");
+        assertThat(failure()).contains("has version 2", "use a newer MetaStore");
+    }
+}
