@@ -14,8 +14,8 @@ import threading
 import time
 import urllib.request
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent / "side_by_side"))
-import servers
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent / "performance"))
+from cluster import cpu_seconds
 
 CLIENTS = 32
 VALUE = b"x" * 256
@@ -98,10 +98,10 @@ def compare(name, calls, options):
 
 def run(call, options, count):
     """The member's processor time for one of `count` requests, in microseconds."""
-    before = servers.cpu_seconds([options.pid])
+    before = cpu_seconds(options.pid)
     done = subprocess.run(["h2load", "-n", str(count), "-c", str(CLIENTS), *call],
                           capture_output=True, text=True, check=True).stdout
-    cpu = servers.cpu_seconds([options.pid]) - before
+    cpu = cpu_seconds(options.pid) - before
     if f"{count} 2xx, 0 3xx, 0 4xx, 0 5xx" not in done:
         sys.exit(f"not all requests succeeded:\n{done}")
     return cpu * 1e6 / count
@@ -153,13 +153,13 @@ def compare_watchers(name, options, ways):
 def steady(options, seconds):
     """The member's processor time for one of the puts that come at a steady rate."""
     events = metric(options.url, "etcd_debugging_mvcc_events_total")
-    before = servers.cpu_seconds([options.pid])
+    before = cpu_seconds(options.pid)
     begin = time.monotonic()
     puts = seconds * PUTS_PER_SECOND
     for number in range(1, puts + 1):
         put(options.url, "watched")
         time.sleep(max(0, begin + number / PUTS_PER_SECOND - time.monotonic()))
-    cpu = servers.cpu_seconds([options.pid]) - before
+    cpu = cpu_seconds(options.pid) - before
     events = metric(options.url, "etcd_debugging_mvcc_events_total") - events
     if events < 0.9 * puts * options.watchers:  # A few may still be on their way.
         sys.exit(f"{events} events of {puts} puts were sent to {options.watchers} watchers")

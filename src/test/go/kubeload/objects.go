@@ -70,11 +70,13 @@ func updateObjects(ctx context.Context, clients []*clientv3.Client) {
 
 	s.run = start(ctx)
 	go s.compactRegularly(clients[0])
+	var lister sync.WaitGroup
 	if *lists > 0 {
-		go s.list(clients)
+		lister.Go(func() { s.list(clients) })
 	}
 	total := s.work(*workers, func(number int) { s.write(number, clients[number%len(clients)]) })
 	awaitEvents(received, total.Count)
+	lister.Wait()
 
 	events := s.lag.since(0, time.Since(s.begin))
 	total.Events = &events
@@ -162,14 +164,16 @@ func (s *apiServer) compactRegularly(c *clientv3.Client) {
 // list reads all objects again and again, in pages of the same revision and from each member in turn.
 func (s *apiServer) list(clients []*clientv3.Client) {
 	from, revision := pods, int64(0)
-	for i := 0; s.reach(time.Duration(i) * time.Second / time.Duration(*lists)); i++ {
+	for i := 0; s.Err() == nil && s.reach(time.Duration(i)*time.Second/time.Duration(*lists)); i++ {
 		sent := time.Now()
-		page, err := clients[i%len(clients)].Get(s.Context, from,
+		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		page, err := clients[i%len(clients)].Get(ctx, from,
 			clientv3.WithRange(clientv3.GetPrefixRangeEnd(pods)), clientv3.WithLimit(pageObjects), clientv3.WithRev(revision))
+		cancel()
 		if err == nil {
 			s.pages.add(time.Since(sent))
 		} else if !errors.Is(err, rpctypes.ErrCompacted) {
-			s.failed(fmt.Errorf("list: %w", err))
+			fail(fmt.Errorf("list: %w", err))
 		}
 		if err != nil || !page.More {
 			from, revision = pods, 0

@@ -1,0 +1,14 @@
+#!/usr/bin/env bash
+# Measures MetaStore beside real etcd. Builds the programs that this needs; --help tells the rest.
+set -euo pipefail
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+# shellcheck source=/dev/null
+source "$here/retry.sh"
+
+etcd=$("$here/etcd.sh" | tail -n 1)
+loads=$(realpath -m "$here/../target/tools")
+export CGO_ENABLED=0 PYTHONDONTWRITEBYTECODE=1
+retry go -C "$here/../go/kubeload" build -mod=readonly -trimpath -o "$loads/kubeload" .
+retry go -C "$here/../go/compat" build -mod=readonly -trimpath -o "$loads/leases" ./cmd/leases
+[[ " $* " != *" --smoke "* ]] || python3 "$here/performance/test_performance.py"
+exec python3 "$here/performance/main.py" --etcd "$etcd" --loads "$loads" "$@"

@@ -1,0 +1,240 @@
+"""Starts members of MetaStore or etcd on 127.0.0.1, runs clients against them, and reads what they use."""
+
+import contextlib
+import dataclasses
+import json
+import os
+import random
+import shutil
+import socket
+import subprocess
+import tempfile
+import time
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Any, Self
+
+from report import Report
+
+READY_SECONDS_MAX = 600
+COMMAND_SECONDS_MAX = 3600
+# The share of a core below which a member has no work left.
+IDLE_CORES = 0.1
+
+
+class Failure(Exception):
+    """Something did not work, so it says nothing about speed."""
+
+
+@dataclasses.dataclass(frozen=True)
+class Timing:
+    """Seconds. The load compacts at 30 s and then every 15 s, so a window after the lead has two compactions."""
+
+    cold: float = 40
+    warm_up: float = 110
+    lead: float = 20
+    window: float = 30
+    short: float = 10
+    settle_max: float = 30
+
+
+@dataclasses.dataclass(frozen=True)
+class Setup:
+    server: Path
+    etcd: Path
+    loads: Path
+    scratch: Path
+    timing: Timing
+
+
+def output(command: Sequence[object], seconds: float = COMMAND_SECONDS_MAX) -> str:
+    words = [str(word) for word in command]
+    try:
+        ended = subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=seconds, check=False)
+    except subprocess.TimeoutExpired:
+        raise Failure(f"not done within {seconds:.0f} s: {' '.join(words)}") from None
+    if ended.returncode != 0:
+        raise Failure(f"exit code {ended.returncode} of {' '.join(words)}: {ended.stderr[-500:]}")
+    return ended.stdout
+
+
+def cpu_seconds(pid: int) -> float:
+    user, system = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11:13]
+    return (int(user) + int(system)) / os.sysconf("SC_CLK_TCK")
+
+
+def free_address(given: set[int]) -> str:
+    """Below the ports of outgoing connections, one of which could otherwise take it during a restart."""
+    below = int(Path("/proc/sys/net/ipv4/ip_local_port_range").read_text().split()[0])
+    while True:
+        port = random.randrange(10000, below)
+        with socket.socket() as probe, contextlib.suppress(OSError):
+            probe.bind(("127.0.0.1", port))
+            if port not in given:
+                given.add(port)
+                return f"127.0.0.1:{port}"
+
+
+class Member:
+    def __init__(self, name: str, directory: Path, ports: set[int]) -> None:
+        self.name, self.data, self.log = name, directory / name, directory / f"{name}.log"
+        self.client, self.peer = free_address(ports), free_address(ports)
+        # Where other members reach it.
+        self.advertised = self.peer
+        self.process: subprocess.Popen[bytes] | None = None
+
+    def start(self, command: Sequence[object], environment: dict[str, str]) -> None:
+        with self.log.open("wb") as log:
+            self.process = subprocess.Popen([str(word) for word in command], env=environment,
+                                            stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+    def await_ready(self, seconds: float = READY_SECONDS_MAX) -> None:
+        deadline = time.monotonic() + seconds
+        while b"ready to serve client requests" not in self.log.read_bytes():
+            self.pid()
+            if time.monotonic() > deadline:
+                raise Failure(f"{self.name} was not ready within {seconds:.0f} s")
+            time.sleep(0.02)
+
+    def kill(self) -> None:
+        if self.process:
+            self.process.kill()
+            self.process.wait()
+
+    def pid(self) -> int:
+        if not self.process or self.process.poll() is not None:
+            raise Failure(f"{self.name} has ended: {self.log.read_text(errors='replace')[-500:]}")
+        return self.process.pid
+
+    def resident_bytes(self, peak: bool = False) -> int:
+        status = Path(f"/proc/{self.pid()}/status").read_text()
+        return 1024 * int(status.split("VmHWM:" if peak else "VmRSS:")[1].split()[0])
+
+    def disk_bytes(self) -> int:
+        # It counts a linked file once, and fails if a file vanishes meanwhile.
+        counted = subprocess.run(["du", "-sB1", self.data], capture_output=True, check=False)
+        return int(counted.stdout.split()[0])
+
+
+class Cluster:
+    """Leaving it kills its members and removes their data. After a failure, the report keeps their logs."""
+
+    def __init__(self, setup: Setup, report: Report, product: str, flags: Sequence[object], tls: bool = False) -> None:
+        self.setup, self.report, self.product, self.flags = setup, report, product, list(flags)
+        self.directory = Path(tempfile.mkdtemp(dir=setup.scratch, prefix=f"{product}."))
+        self.environment = os.environ | {"AWS_EC2_METADATA_DISABLED": "true"}
+        self.members: list[Member] = []
+        self.ports: set[int] = set()
+        self.scheme = "https" if tls else "http"
+        self.certificates = setup.scratch / "certificates" if tls else None
+        self.failed = False
+        if product != "etcd":
+            self.flags += ["--storage", product]
+        if self.certificates:
+            self.secure(self.certificates)
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, kind: object, error: BaseException | None, trace: object) -> bool:
+        for member in self.members:
+            member.kill()
+        if isinstance(error, Failure):
+            self.fail(str(error))
+        if self.failed:
+            for log in self.directory.glob("*.log"):
+                shutil.copy(log, f"{self.report.path}.{self.directory.name}.{log.name}")
+        shutil.rmtree(self.directory)
+        return isinstance(error, Failure)
+
+    def secure(self, files: Path) -> None:
+        if not files.exists():
+            for kind in ["ca"], ["member", "member"], ["client", "client"]:
+                output([self.setup.server, "cert", *kind, "--dir", files])
+        for side in "--", "--peer-":
+            self.flags += [f"{side}cert-file", files / "member.crt", f"{side}key-file", files / "member.key",
+                           f"{side}trusted-ca-file", files / "ca.crt", f"{side}client-cert-auth"]
+
+    def new_member(self) -> Member:
+        self.members.append(Member(f"m{len(self.ports) // 2}", self.directory, self.ports))
+        return self.members[-1]
+
+    def launch(self, member: Member, state: str = "new") -> None:
+        program = [self.setup.etcd / "etcd"] if self.product == "etcd" else [self.setup.server, "server"]
+        client = f"{self.scheme}://{member.client}"
+        member.start([
+            *program, "--name", member.name, "--data-dir", member.data, *self.flags,
+            "--listen-client-urls", client, "--advertise-client-urls", client,
+            "--listen-peer-urls", f"{self.scheme}://{member.peer}",
+            "--initial-advertise-peer-urls", f"{self.scheme}://{member.advertised}",
+            "--initial-cluster", ",".join(f"{each.name}={self.scheme}://{each.advertised}" for each in self.members),
+            "--initial-cluster-state", state], self.environment)
+
+    def start(self, new_members: int = 0) -> float:
+        """Starts all members, and returns the seconds until the last one serves."""
+        for _ in range(new_members):
+            self.new_member()
+        begun = time.monotonic()
+        for member in self.members:
+            self.launch(member)
+        for member in self.members:
+            member.await_ready()
+        return time.monotonic() - begun
+
+    def add(self, key: str, value: float) -> None:
+        self.report.add(self.product, key, value)
+
+    def fail(self, text: str) -> None:
+        self.failed = True
+        self.report.fail(f"{self.product}: {text}")
+
+    @contextlib.contextmanager
+    def part(self, name: str) -> Iterator[None]:
+        """A failure ends the part, and the run goes on."""
+        self.report.say(f"{self.product:8}{name} …")
+        try:
+            yield
+        except Failure as failure:
+            self.fail(f"{name}: {failure}")
+
+    def endpoints(self) -> list[str]:
+        return [member.client for member in self.members]
+
+    def cpu_seconds(self) -> float:
+        return sum(cpu_seconds(member.pid()) for member in self.members)
+
+    def etcdctl_command(self, *arguments: object, at: str = "") -> list[object]:
+        files = self.certificates
+        access = ["--cacert", files / "ca.crt", "--cert", files / "client.crt", "--key", files / "client.key"] if files else []
+        return [self.setup.etcd / "etcdctl", "--endpoints", f"{self.scheme}://{at or self.members[0].client}", *access,
+                "--dial-timeout", "30s", "--command-timeout", f"{COMMAND_SECONDS_MAX}s", *arguments]
+
+    def etcdctl(self, *arguments: object, at: str = "") -> str:
+        for member in self.members:
+            member.pid()
+        return output(self.etcdctl_command(*arguments, at=at))
+
+    def ask(self, *arguments: object, at: str = "") -> Any:
+        return json.loads(self.etcdctl(*arguments, "-w", "json", at=at))
+
+    def status(self, at: str = "") -> Any:
+        return self.ask("endpoint", "status", at=at)[0]["Status"]
+
+    def leader_first(self) -> list[str]:
+        def follows(endpoint: str) -> bool:
+            status = self.status(endpoint)
+            return bool(status.get("leader") != status["header"]["member_id"])
+        return sorted(self.endpoints(), key=follows)
+
+    def compact(self) -> None:
+        # A put, because a revision can be compacted only once.
+        self.etcdctl("compaction", "--physical", self.ask("put", "compacted", "")["header"]["revision"])
+
+    def settle(self, patience: float = 1) -> None:
+        """Waits until the members are idle, so that the work that one measurement has left does not count in the next."""
+        deadline = time.monotonic() + patience * self.setup.timing.settle_max
+        while time.monotonic() < deadline:
+            before = self.cpu_seconds()
+            time.sleep(1)
+            if self.cpu_seconds() - before < IDLE_CORES * len(self.members):
+                return

@@ -1,0 +1,84 @@
+"""Collects the figures of a run, and shows their medians beside the goals."""
+
+import dataclasses
+import json
+import statistics
+import sys
+import time
+from pathlib import Path
+
+
+@dataclasses.dataclass(frozen=True)
+class Row:
+    """Goals are such as "≥ 150", or "≥ 1.7 ×" for a ratio to etcd."""
+
+    key: str
+    label: str
+    memory: str = ""
+    rocksdb: str = ""
+
+
+def number(value: float) -> str:
+    return f"{value:,.0f}" if abs(value) >= 100 else f"{value:.3g}"
+
+
+def cell(values: list[float], etcd: list[float], goal: str) -> str:
+    """The median, the range of the rounds, the ratio to etcd and the goal."""
+    if not values:
+        return ""
+    median = statistics.median(values)
+    base = statistics.median(etcd) if etcd else 0
+    text = number(median) + (f" ({number(min(values))} to {number(max(values))})" if len(values) > 1 else "")
+    if base > 0:
+        text = f"**{median / base:.2f} ×** {text}"
+    if not goal or (goal.endswith("×") and base <= 0):
+        return text
+    sign, limit, *ratio = goal.split()
+    figure = median / base if ratio else median
+    met = figure >= float(limit) if sign == "≥" else figure <= float(limit)
+    return f"{text}; goal {goal} {'met' if met else 'MISSED'}"
+
+
+class Report:
+    """Its files are up to date after each figure, so an interrupted run leaves what it has measured."""
+
+    def __init__(self, path: Path, rows: list[Row]) -> None:
+        self.path = path
+        self.rows = {row.key: row for row in rows}
+        self.facts: dict[str, str] = {}
+        self.figures: dict[str, dict[str, list[float]]] = {}
+        self.failures: list[str] = []
+        self.begun = time.monotonic()
+        path.parent.mkdir(parents=True, exist_ok=True)
+
+    def say(self, text: str) -> None:
+        minutes, seconds = divmod(int(time.monotonic() - self.begun), 60)
+        print(f"{minutes:3}:{seconds:02}  {text}", file=sys.stderr, flush=True)
+
+    def add(self, product: str, key: str, value: float) -> None:
+        self.say(f"{product:8}{self.rows[key].label}: {number(value)}")
+        self.figures.setdefault(key, {}).setdefault(product, []).append(value)
+        self.write()
+
+    def fail(self, text: str) -> None:
+        self.say(f"FAILED: {text}")
+        self.failures.append(text)
+        self.write()
+
+    def write(self) -> None:
+        rows = [dataclasses.asdict(row) | {"figures": self.figures[key]}
+                for key, row in self.rows.items() if key in self.figures]
+        everything = {"facts": self.facts, "rows": rows, "failures": self.failures}
+        Path(f"{self.path}.json").write_text(json.dumps(everything, indent=1, ensure_ascii=False), encoding="utf-8")
+        Path(f"{self.path}.md").write_text(self.markdown(), encoding="utf-8")
+
+    def markdown(self) -> str:
+        products = sorted({product for figures in self.figures.values() for product in figures})
+        lines = [f"- {name}: {fact}" for name, fact in self.facts.items()]
+        lines += ["", f"| | {' | '.join(products)} |", "|---" * (len(products) + 1) + "|"]
+        for key, row in self.rows.items():
+            if figures := self.figures.get(key):
+                cells = [cell(figures.get(product, []), [] if product == "etcd" else figures.get("etcd", []),
+                              getattr(row, product, "")) for product in products]
+                lines.append(f"| {row.label} | {' | '.join(cells)} |")
+        return "\n".join([*lines, "", *(f"- FAILED: {' '.join(failure.split())}" for failure in self.failures)])

@@ -1,0 +1,303 @@
+"""One member with much data, many watchers or many leases."""
+
+import contextlib
+import dataclasses
+import json
+import shutil
+import subprocess
+import time
+from collections.abc import Callable
+
+import load
+from cluster import Cluster, Failure, Setup, output
+from relay import Relay
+from report import Report, Row
+
+PARTS = {
+    "fill": "only what every run has: the rate of filling, the size on disk, and memory",
+    "writes": "rate and p99, in turn with an empty member",
+    "compaction": "CPU time of a compaction after 5,000 writes",
+    "backup": "`etcdctl snapshot save` beside writes, and the restore",
+    "restart": "the start after SIGKILL",
+    "transfer": "a new member gets the data",
+    "distant": "the same with a round trip of 40 ms, and with a break in the middle",
+}
+MORE = {
+    "watchers": "writes beside 10,000 watchers of other keys",
+    "upkeep": "p99 beside hashes, compactions and defragmentations",
+    "stream": "all keys in one streamed range",
+    "leases": "100,000 leases are granted, renewed and expire",
+}
+UPKEEP = {"hash": "hashes", "compact": "compactions", "defrag": "defragmentations"}
+LEASE_PHASES = ["grant", "keepalive", "expiry"]
+# Megabytes per second always count the values, however they are stored or sent.
+ROWS = [
+    Row("fill", "Filling, MB/s"),
+    Row("disk", "Size on disk, relative to the values", rocksdb="≤ 1"),
+    Row("quota", "Size in use (`dbSizeInUse`), relative to the values", rocksdb="≤ 1"),
+    Row("compaction", "CPU time of a compaction after 5,000 writes, s", rocksdb="≤ 0.5"),
+    Row("transfer", "A new member gets the data, MB/s", rocksdb="≥ 150"),
+    Row("distant", "The same with a round trip of 40 ms, MB/s", rocksdb="≥ 20"),
+    Row("resume", "Bytes of a transfer that breaks in the middle, relative to a whole one", rocksdb="≤ 1.1"),
+    Row("save", "`etcdctl snapshot save` beside 1,000 writes per second, MB/s", rocksdb="≥ 100"),
+    Row("beside-save", "p99 of these writes, relative to that without a backup", rocksdb="≤ 2"),
+    Row("restore", "Restoring the backup, MB/s", rocksdb="≥ 100"),
+    Row("restart", "Ready after SIGKILL, s", rocksdb="≤ 10"),
+    Row("full-rate", "Writes per second"),
+    Row("rate-kept", "The same, relative to an empty store", rocksdb="≥ 0.8"),
+    Row("full-p99", "p99 at 1,000 writes per second, ms"),
+    Row("p99-kept", "The same p99, relative to an empty store", rocksdb="≤ 1.2"),
+    Row("peak", "Most resident memory, MB"),
+    Row("budget", "Its growth since the start with a resident heap, relative to the budget", rocksdb="≤ 1"),
+    Row("watchers", "Writes per second beside the watchers, relative to those without"),
+    *(Row(f"beside-{key}", f"p99 beside {work}, relative to that without", rocksdb="≤ 2" if key == "defrag" else "")
+      for key, work in UPKEEP.items()),
+    Row("stream", "Streaming all keys, MB/s"),
+    Row("stream-memory", "Growth of resident memory meanwhile, MB"),
+    *(Row(f"{phase}-{key}", f"Leases, {phase}: {figure}") for phase in LEASE_PHASES
+      for key, figure in [("seconds", "duration, s"), ("pauseMillis", "longest put meanwhile, ms")]),
+]
+FILLED = "/registry/configmaps/"
+# The load fills with 8 writers and 50 keys in a transaction.
+FILL_STEP = 400
+# Filling or a transfer that is slower than this has failed.
+BYTES_PER_SECOND_MIN = 5e6
+# RocksDB merges for minutes after it was filled.
+LONG_PATIENCE = 20
+
+
+@dataclasses.dataclass(frozen=True)
+class Store:
+    keys_wanted: int
+    value_bytes: int
+    budget: int
+    heap: int
+    rounds: int
+    watchers: int = 10_000
+    leases: int = 100_000
+    # Longer than it takes to grant all of them.
+    lease_seconds: int = 60
+    flags: tuple[str, ...] = ()
+
+    @property
+    def keys(self) -> int:
+        return max(1, round(self.keys_wanted / FILL_STEP)) * FILL_STEP
+
+    @property
+    def bytes(self) -> int:
+        return self.keys * self.value_bytes
+
+    @property
+    def seconds_max(self) -> float:
+        return 120 + self.bytes / BYTES_PER_SECOND_MIN
+
+
+def measure(setup: Setup, report: Report, product: str, parts: set[str], store: Store) -> None:
+    with new_cluster(setup, report, product, store) as cluster:
+        cluster.start(1)
+        member = cluster.members[0]
+        at_start = member.resident_bytes()
+        fill(cluster, store)
+        # Its writes also truncate the log, so that a new member needs a snapshot.
+        if parts != {"fill"}:
+            warm_up(cluster)
+        peak = 0
+        # The last one leaves the member behind a relay that is gone.
+        for part in writes, compaction, watchers, upkeep, backup, stream, leases, restart, transfer, distant:
+            if part.__name__ in parts:
+                peak = max(peak, member.resident_bytes(peak=True))
+                with cluster.part(part.__name__):
+                    part(cluster, store)
+        peak = max(peak, member.resident_bytes(peak=True))
+        cluster.add("peak", peak / 1e6)
+        if product == "rocksdb":
+            cluster.add("budget", (peak - at_start) / store.budget)
+
+
+def new_cluster(setup: Setup, report: Report, product: str, store: Store) -> Cluster:
+    cluster = Cluster(setup, report, product, ["--quota-backend-bytes=-1", *store.flags])
+    if product == "rocksdb":
+        cluster.flags += ["--rocksdb-memory-bytes", store.budget]
+        # With the whole heap resident from the start, all growth is outside of it.
+        heap = f"-Xms{store.heap} -Xmx{store.heap} -XX:+AlwaysPreTouch"
+        cluster.environment["METASTORE_JAVA_OPTS"] = f"{heap} {cluster.environment.get('METASTORE_JAVA_OPTS', '')}"
+    return cluster
+
+
+def timed(work: Callable[[], object]) -> float:
+    begun = time.monotonic()
+    work()
+    return time.monotonic() - begun
+
+
+def check_keys(cluster: Cluster, store: Store, at: str = "") -> None:
+    found = cluster.ask("get", FILLED, "--prefix", "--limit", 1, "--keys-only", "--consistency", "s", at=at).get("count", 0)
+    if found != store.keys:
+        raise Failure(f"a member has {found} of {store.keys} keys")
+
+
+def fill(cluster: Cluster, store: Store) -> None:
+    cluster.report.say(f"{cluster.product:8}filling with {store.keys:,} values of {store.value_bytes:,} bytes …")
+    filled = load.once(cluster, "-fill", store.keys, "-size", store.value_bytes, seconds=store.seconds_max)
+    cluster.add("fill", store.bytes / 1e6 * filled["perSecond"] / filled["count"])
+    cluster.settle(LONG_PATIENCE)
+    cluster.add("disk", cluster.members[0].disk_bytes() / store.bytes)
+    cluster.add("quota", cluster.status()["dbSizeInUse"] / store.bytes)
+
+
+def warm_up(cluster: Cluster) -> None:
+    # A single member gets all requests and more of the cores.
+    seconds = cluster.setup.timing.warm_up / 2
+    cluster.report.say(f"{cluster.product:8}{seconds:g} s of warm-up …")
+    load.once(cluster, seconds=seconds)
+    cluster.settle()
+
+
+def writes(cluster: Cluster, store: Store) -> None:
+    with new_cluster(cluster.setup, cluster.report, cluster.product, store) as empty:
+        empty.start(1)
+        warm_up(empty)
+
+        def both(*flags: object) -> list[load.Window]:
+            found = []
+            for each in empty, cluster:
+                found.append(load.steady(each, *flags))
+                each.settle()
+            return found
+
+        for _ in range(store.rounds):
+            small, large = both()
+            cluster.add("full-rate", large.per_second)
+            cluster.add("rate-kept", large.per_second / max(1, small.per_second))
+            small, large = both("-rate", 1000)
+            cluster.add("full-p99", large.p99_millis)
+            cluster.add("p99-kept", large.p99_millis / small.p99_millis)
+
+
+def compaction(cluster: Cluster, store: Store) -> None:
+    for _ in range(store.rounds):
+        cluster.compact()
+        load.once(cluster, "-rate", 1000, seconds=cluster.setup.timing.short / 2)
+        cluster.settle(LONG_PATIENCE)
+        before = cluster.cpu_seconds()
+        cluster.compact()
+        cluster.settle(LONG_PATIENCE)
+        cluster.add("compaction", cluster.cpu_seconds() - before)
+
+
+def watchers(cluster: Cluster, store: Store) -> None:
+    for _ in range(store.rounds):
+        alone = load.brief(cluster).per_second
+        cluster.add("watchers", load.brief(cluster, "-watchers", store.watchers).per_second / max(1, alone))
+
+
+def p99_alone(cluster: Cluster) -> float:
+    return max(0.001, load.p99_beside(cluster, lambda: time.sleep(cluster.setup.timing.window)))
+
+
+def upkeep(cluster: Cluster, _: Store) -> None:
+    alone = p99_alone(cluster)
+    works: dict[str, Callable[[], object]] = {
+        "hash": lambda: cluster.etcdctl("endpoint", "hashkv"), "compact": cluster.compact, "defrag": lambda: cluster.etcdctl("defrag")}
+    for key, work in works.items():
+        def again_and_again(work: Callable[[], object] = work) -> None:
+            left = cluster.setup.timing.short
+            while left > 0:
+                left -= timed(work)
+        cluster.add(f"beside-{key}", load.p99_beside(cluster, again_and_again) / alone)
+
+
+def backup(cluster: Cluster, store: Store) -> None:
+    directory = cluster.directory / "backup"
+    directory.mkdir()
+    file = directory / "backup.db"
+
+    def save() -> None:
+        cluster.add("save", store.bytes / 1e6 / timed(lambda: cluster.etcdctl("snapshot", "save", file)))
+
+    program, flags = (cluster.setup.etcd / "etcdutl", []) if cluster.product == "etcd" else (
+        cluster.setup.server, ["--storage", cluster.product])
+    try:
+        alone = p99_alone(cluster)
+        cluster.add("beside-save", load.p99_beside(cluster, save) / alone)
+        cluster.settle()
+        seconds = timed(lambda: output([program, "snapshot", "restore", file, "--data-dir", directory / "restored", *flags]))
+        cluster.add("restore", store.bytes / 1e6 / seconds)
+    finally:
+        shutil.rmtree(directory)
+
+
+def stream(cluster: Cluster, store: Store) -> None:
+    command = [str(word) for word in cluster.etcdctl_command("get", FILLED, "--prefix", "--stream")]
+    with load.sampling(cluster.members[0].resident_bytes) as resident:
+        begun = time.monotonic()
+        ended = subprocess.run(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True, check=False)
+    if ended.returncode != 0:
+        raise Failure(ended.stderr[-500:])
+    cluster.add("stream", store.bytes / 1e6 / (time.monotonic() - begun))
+    cluster.add("stream-memory", (max(resident) - resident[0]) / 1e6)
+
+
+def leases(cluster: Cluster, store: Store) -> None:
+    phases = json.loads(output([cluster.setup.loads / "leases", "-endpoint", cluster.members[0].client,
+                                "-total", store.leases, "-ttl", store.lease_seconds]))
+    for phase in LEASE_PHASES:
+        for key, value in phases[phase].items():
+            cluster.add(f"{phase}-{key}", value)
+
+
+def restart(cluster: Cluster, store: Store) -> None:
+    # Right after writes, so that there is a log to replay.
+    load.once(cluster, seconds=cluster.setup.timing.short)
+    cluster.members[0].kill()
+    cluster.add("restart", cluster.start())
+    check_keys(cluster, store)
+
+
+def transfer(cluster: Cluster, store: Store) -> None:
+    cluster.add("transfer", store.bytes / 1e6 / join(cluster, store))
+
+
+def distant(cluster: Cluster, store: Store) -> None:
+    with contextlib.closing(Relay(round_trip_seconds=0.04)) as relay:
+        # Either side may open the connection of a transfer.
+        first = cluster.members[0]
+        first.advertised = relay.to(first.peer)
+        cluster.etcdctl("member", "update", f"{cluster.status()['header']['member_id']:x}",
+                        "--peer-urls", f"http://{first.advertised}")
+        cluster.add("distant", store.bytes / 1e6 / join(cluster, store, relay))
+        whole = relay.forwarded
+        if whole < store.bytes / 10:
+            raise Failure(f"only {whole} bytes went through the relay")
+        relay.round_trip_seconds, relay.break_at = 0, whole + whole // 2
+        join(cluster, store, relay)
+        cluster.add("resume", relay.forwarded / whole - 1)
+
+
+def join(cluster: Cluster, store: Store, relay: Relay | None = None) -> float:
+    """The seconds from the start of a learner until it has the latest write. It is then removed."""
+    cluster.settle(LONG_PATIENCE)
+    revision = cluster.ask("put", "latest", "")["header"]["revision"]
+    member = cluster.new_member()
+    if relay:
+        member.advertised = relay.to(member.peer)
+    identity = None
+    try:
+        adding = cluster.etcdctl_command("member", "add", member.name, "--learner", "--peer-urls", f"http://{member.advertised}")
+        identity = json.loads(output([*adding, "-w", "json"]))["member"]["ID"]
+        begun = time.monotonic()
+        cluster.launch(member, "existing")
+        member.await_ready(store.seconds_max)
+        while cluster.status(member.client)["header"]["revision"] < revision:
+            if time.monotonic() - begun > store.seconds_max:
+                raise Failure(f"{member.name} has not caught up within {store.seconds_max:.0f} s")
+            time.sleep(0.2)
+        seconds = time.monotonic() - begun
+        check_keys(cluster, store, member.client)
+        return seconds
+    finally:
+        member.kill()
+        cluster.members.remove(member)
+        shutil.rmtree(member.data, ignore_errors=True)
+        if identity:
+            cluster.etcdctl("member", "remove", f"{identity:x}")

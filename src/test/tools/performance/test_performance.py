@@ -1,0 +1,39 @@
+"""Tests what a smoke run cannot see: the verdicts of the report, and that the relay delays and breaks."""
+
+import contextlib
+import socket
+import time
+import unittest
+
+from relay import Relay
+from report import cell
+
+
+class CellTest(unittest.TestCase):
+    def test_a_ratio_is_that_of_the_medians(self) -> None:
+        self.assertEqual(cell([9000, 100, 3600], [2000], "≥ 1.7 ×"), "**1.80 ×** 3,600 (100 to 9,000); goal ≥ 1.7 × met")
+        self.assertEqual(cell([30], [40, 50, 90], "≤ 0.5 ×"), "**0.60 ×** 30; goal ≤ 0.5 × MISSED")
+
+    def test_an_absolute_goal_ignores_etcd(self) -> None:
+        self.assertEqual(cell([60], [120], "≤ 50"), "**0.50 ×** 60; goal ≤ 50 MISSED")
+
+    def test_a_ratio_has_no_verdict_without_etcd(self) -> None:
+        self.assertEqual(cell([60], [], "≥ 1.7 ×"), "60")
+
+
+class RelayTest(unittest.TestCase):
+    def test_it_delays_both_directions_and_breaks(self) -> None:
+        with socket.create_server(("127.0.0.1", 0)) as server, contextlib.closing(Relay(0.1)) as relay:
+            port = int(relay.to(f"127.0.0.1:{server.getsockname()[1]}").split(":")[1])
+            relay.break_at = 8
+            with socket.create_connection(("127.0.0.1", port), 30) as client, server.accept()[0] as served:
+                begun = time.monotonic()
+                client.sendall(b"ping")
+                served.sendall(served.recv(4))
+                self.assertEqual(client.recv(4), b"ping")
+                self.assertGreaterEqual(time.monotonic() - begun, 0.1)
+                self.assertEqual(client.recv(4), b"")
+
+
+if __name__ == "__main__":
+    unittest.main()
