@@ -14,6 +14,9 @@ final class TreeWriter {
     /** With fewer children per branch, a level would not be smaller than the one below. */
     private static final int CHILDREN_MIN = 2;
 
+    /** At most one part in so many of a leaf is empty, except in the last one. */
+    private static final int EMPTY_FRACTION = 8;
+
     private final PageOutput output;
     private final int pageBytes;
 
@@ -36,10 +39,16 @@ final class TreeWriter {
         }
         lastKey = key;
         OpenPage leaf = levels.get(0);
-        if (leaf.count() > 0 && leaf.bytesWith(key, value) > pageBytes) {
+        if (leaf.count() > 0 && isFull(leaf, key, value)) {
             flush(0);
         }
         leaf.add(new Element(key, value, flags, 0));
+    }
+
+    /** A leaf continues on further pages while too much of those that it has would stay empty. */
+    private boolean isFull(OpenPage leaf, byte[] key, byte[] value) {
+        long room = (leaf.bytes() + pageBytes - 1) / pageBytes * pageBytes;
+        return leaf.bytesWith(key, value) > room && (room - leaf.bytes()) * EMPTY_FRACTION <= room;
     }
 
     /** Writes the open pages and returns the number of the root page. */

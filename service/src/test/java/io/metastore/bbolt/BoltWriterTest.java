@@ -60,6 +60,23 @@ final class BoltWriterTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1400, 2048, 4096, 8192})
+    void values_that_fit_a_page_badly_do_not_inflate_the_file(int length) throws IOException {
+        int count = 200;
+
+        BoltWriter writer =
+                BoltWriter.measure(
+                        rows -> {
+                            rows.bucket(new byte[] {'b'});
+                            for (int i = 0; i < count; i++) {
+                                rows.row(new byte[] {(byte) i}, new byte[length]);
+                            }
+                        });
+
+        assertThat(writer.sizeBytes()).isLessThan(count * length * 5L / 4);
+    }
+
     @Test
     void a_million_rows_make_a_tree_of_several_levels() throws IOException {
         int count = 1_000_000;
