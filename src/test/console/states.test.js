@@ -27,6 +27,7 @@ test('a quota that is almost used up is a warning with a way out', async t => {
   const {page, store, open} = await openConsole(t);
   await withStatus(page, store, ({member}) => {
     member.dataBytes = Math.ceil(0.9 * member.quotaBytes);
+    member.dataBytesInUse = member.dataBytes;
     member.historyPercent = 97;
   });
   await open('overview');

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import {percentNearQuota} from '../../../../service/src/main/resources/console/pages/overview/quota.js';
 
-const status = (quotaBytes, dataBytes, other) => ({
-  member: {quotaBytes, dataBytes}, cluster: {members: [{state: null}, {state: {dataBytes: other}}]},
+const status = (quotaBytes, dataBytesInUse, other) => ({
+  member: {quotaBytes, dataBytesInUse}, cluster: {members: [{state: null}, {state: {dataBytesInUse: other}}]},
 });
 
 test('the headline warns when any member uses 80 % of the quota', () => {

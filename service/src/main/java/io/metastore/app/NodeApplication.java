@@ -75,7 +75,9 @@ public final class NodeApplication implements QuarkusApplication {
             if (LaunchMode.current() == LaunchMode.NORMAL) {
                 StopSignals.handle(this::stop);
             }
-            warnOfQuota(config.values().whole("quota-backend-bytes"));
+            if (config.member().storage() == NodeConfig.Storage.MEMORY) {
+                warnOfQuota(config.values().whole("quota-backend-bytes"));
+            }
             vertx.setPeriodic(
                     config.values().count("election-timeout"), tick -> calls.checkLeader());
             node.ready().thenRun(this::announce);

@@ -12,7 +12,7 @@ export function Space({status, mayChange, reload}) {
   const columns = [
     {title: t('maintenance.member'), cell: ({name, id}) => name || id},
     {title: t('maintenance.quota', {quota: bytes(quota)}), grow: true, cell: ({name, state}) => (state
-      ? html`<${Meter} value=${state.dataBytes} max=${quota} label=${t('maintenance.quotaOf', {name})} />`
+      ? html`<${Meter} value=${state.dataBytesInUse} max=${quota} label=${t('maintenance.quotaOf', {name})} />`
       : html`<${Badge} tone="bad">${t('members.noResponse')}<//>`)},
     {title: t('maintenance.size'), numeric: true, cell: ({state}) => (state ? bytes(state.dataBytes) : '–')},
     {title: t('maintenance.unused'), numeric: true, wide: true,

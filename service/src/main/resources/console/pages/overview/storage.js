@@ -23,7 +23,7 @@ export function Storage({status}) {
     <h2>${t('overview.storage')}</h2>
     <p class="used"><strong class="figure">${bytes(dataBytes)}</strong>
       ${limited && html`<span class="quiet">${t('overview.ofQuota', {quota: bytes(quotaBytes)})}</span>`}</p>
-    ${limited && html`<${Meter} value=${dataBytes} max=${quotaBytes} label=${t('overview.storage')} />`}
+    ${limited && html`<${Meter} value=${dataBytesInUse} max=${quotaBytes} label=${t('overview.storage')} />`}
     ${percentNearQuota(status) > 0
       && html`<p class="warn"><a href=${link('maintenance')}>${t('overview.makeSpace')}</a></p>`}
     <dl class="storage-facts">${facts.map(([name, value, format]) => html`

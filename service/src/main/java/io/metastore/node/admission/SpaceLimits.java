@@ -14,6 +14,6 @@ public record SpaceLimits(long quotaBytes, OptionalLong diskReserveBytes, long m
     /** The quota when none is given. */
     public static final long QUOTA_BYTES_DEFAULT = 2L << 30;
 
-    /** A quota above this is unusual: a new member takes long to receive such a state. */
+    /** With the memory engine, a quota above this is unusual: each snapshot writes all of it. */
     public static final long QUOTA_BYTES_SUGGESTED_MAX = 8L << 30;
 }

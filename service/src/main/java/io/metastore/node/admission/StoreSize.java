@@ -4,8 +4,9 @@ import io.metastore.engine.Engine;
 import java.util.function.LongSupplier;
 
 /**
- * The size of the state, cached because every write needs it. It is refreshed after a number of
- * applied bytes, and periodically because compaction changes it as well, so it may lag a little.
+ * The size of the state that is in use, cached because every write needs it. It is refreshed after
+ * a number of applied bytes, and periodically because compaction changes it as well, so it may lag
+ * a little.
  */
 final class StoreSize implements LongSupplier {
     /** Bytes of applied entries after which the engine is asked again. */
@@ -14,12 +15,15 @@ final class StoreSize implements LongSupplier {
     private final Engine engine;
     private volatile long bytes;
 
-    /** Bytes applied since the last refresh. Apply thread only. */
+    /** As of the last refresh. Finding it can take too long for the apply thread. */
+    private volatile long unusedBytes;
+
+    /** Bytes applied since the engine was last asked here. Apply thread only. */
     private long appliedBytes;
 
     StoreSize(Engine engine) {
         this.engine = engine;
-        this.bytes = engine.sizeBytes();
+        refresh();
     }
 
     /** Counts an applied entry. Apply thread. */
@@ -27,13 +31,15 @@ final class StoreSize implements LongSupplier {
         appliedBytes += entryBytes;
         if (appliedBytes >= LAG_BYTES_MAX) {
             appliedBytes = 0;
-            refresh();
+            bytes = Math.max(0, engine.sizeBytes() - unusedBytes);
         }
     }
 
     /** Asks the engine. Any thread. */
     void refresh() {
-        bytes = engine.sizeBytes();
+        long inUse = engine.sizeInUseBytes();
+        unusedBytes = Math.max(0, engine.sizeBytes() - inUse);
+        bytes = inUse;
     }
 
     @Override

@@ -80,7 +80,7 @@ public final class QuotaWarning {
         if (measuring.get()) {
             return;
         }
-        long percent = 100 * engine.sizeBytes() / quotaBytes;
+        long percent = 100 * engine.sizeInUseBytes() / quotaBytes;
         if (percent < ALL_CLEAR_PERCENT) {
             last = null;
         } else if (percent >= WARNING_PERCENT && isDue()) {
@@ -125,7 +125,7 @@ public final class QuotaWarning {
     }
 
     private LogLine warning(int historyPercent) {
-        long bytes = engine.sizeBytes();
+        long bytes = engine.sizeInUseBytes();
         String advice =
                 historyPercent < 10
                         ? "defragment, delete keys or raise quota-backend-bytes"

@@ -10,7 +10,9 @@ import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.command.Command;
+import io.metastore.engine.Engine;
 import io.metastore.node.ReplicaFixture;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -55,6 +57,27 @@ final class QuotaTest {
         member.proposals.stop();
 
         assertNoSpace(refused);
+    }
+
+    @Test
+    void space_that_the_engine_has_not_given_back_yet_does_not_count() {
+        sizeBytes = 5000;
+        var engine =
+                (Engine)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {Engine.class},
+                                (proxy, method, arguments) ->
+                                        method.getName().equals("sizeInUseBytes")
+                                                ? sizeBytes - 4300
+                                                : sizeBytes);
+        var size = new StoreSize(engine);
+        assertThat(size.getAsLong()).isEqualTo(700);
+
+        sizeBytes += 200;
+        size.applied(StoreSize.LAG_BYTES_MAX);
+
+        assertThat(size.getAsLong()).isEqualTo(900);
     }
 
     @Test
