@@ -59,7 +59,11 @@ final class ApplyContext {
 
     /** Starts the transaction of one command. {@link #end} ends it. */
     WriteTxn begin() {
-        return store.write(batch);
+        WriteTxn txn = store.write(batch);
+        if (prevKvWatched) {
+            txn.expectPreviousVersions();
+        }
+        return txn;
     }
 
     /** Ends the transaction of a command and keeps its changes for watchers. */

@@ -4,6 +4,7 @@ import io.metastore.alarm.AlarmStore;
 import io.metastore.auth.AuthStore;
 import io.metastore.engine.Engine;
 import io.metastore.lease.LeaseStore;
+import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.member.MemberStore;
 import io.metastore.mvcc.MvccStore;
@@ -21,7 +22,7 @@ public record StateStores(
         // First, because rows of an unknown level must not be read.
         var level = new LevelStore(engine);
         return new StateStores(
-                new MvccStore(engine),
+                new MvccStore(engine, () -> level.isAtLeast(Level.LARGE_STORES)),
                 new LeaseStore(engine),
                 new MemberStore(engine),
                 new AlarmStore(engine),

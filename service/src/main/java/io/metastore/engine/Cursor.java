@@ -19,6 +19,11 @@ public interface Cursor extends AutoCloseable {
         return value().length;
     }
 
+    /** Whether the current row would take less space after {@link WriteBatch#putShared}. */
+    default boolean isWorthSharing() {
+        return false;
+    }
+
     @Override
     void close();
 }

@@ -12,6 +12,17 @@ public interface WriteBatch extends View, AutoCloseable {
     /** Writes a row. The caller must not modify the arrays afterwards. */
     void put(Keyspace keyspace, byte[] key, byte[] value);
 
+    /**
+     * Writes a row of {@link Keyspace#LATEST} whose value the engine need not store again. Programs
+     * below the level of large stores cannot read the result.
+     *
+     * @param historyKey a row of {@link Keyspace#HISTORY} with this value. The commit must have it,
+     *     and it must stay as it is until this row has been replaced or deleted
+     */
+    default void putShared(byte[] key, byte[] historyKey, byte[] value) {
+        put(Keyspace.LATEST, key, value);
+    }
+
     /** Deletes a row, if it exists. */
     void delete(Keyspace keyspace, byte[] key);
 

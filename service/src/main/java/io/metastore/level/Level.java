@@ -14,7 +14,7 @@ public enum Level {
     /** All members stop at fields of commands that they do not know, and tell their level. */
     KNOWN_FIELDS(1),
 
-    /** Members compare a hash that they keep up as they write, so no compaction reads all data. */
+    /** Members compare a hash that they keep up as they write. RocksDB stores large values once. */
     LARGE_STORES(2);
 
     /** The highest level that this program can run at. */

@@ -1,5 +1,6 @@
 package io.metastore.mvcc;
 
+import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
@@ -73,17 +74,22 @@ final class CompactionStep {
                     next = HistoryKey.revision(cursor.key());
                     return;
                 }
-                visit(cursor.key(), Records.parse(cursor.value()).getKey().toByteArray());
+                visit(cursor.key(), Records.parse(cursor.value()));
             }
         }
     }
 
-    private void visit(byte[] historyKey, byte[] userKey) {
+    private void visit(byte[] historyKey, KeyValue record) {
         Revision revision = HistoryKey.revision(historyKey);
-        byte[] indexKey = IndexKey.of(userKey, revision.main(), revision.sub());
+        boolean belowTarget = revision.main() < from.target();
+        if (belowTarget && record.getVersion() == 1) {
+            // Only a tombstone can precede a new key, and the scan has removed it.
+            return;
+        }
+        byte[] indexKey =
+                IndexKey.of(record.getKey().toByteArray(), revision.main(), revision.sub());
         noteVersionBefore(indexKey);
-        if (HistoryKey.kind(historyKey) == ChangeKind.TOMBSTONE
-                && revision.main() < from.target()) {
+        if (belowTarget && HistoryKey.kind(historyKey) == ChangeKind.TOMBSTONE) {
             historyKeys.add(historyKey);
             indexKeys.add(indexKey);
         }

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Loads history rows into an empty engine and derives all other rows of this package from them.
  * Rows are committed in batches of bounded size, so the state is incomplete and must not be used
- * before {@link #end}. Used by one thread.
+ * before {@link #end}. The engine may share values at any level, so only its rows, never its files,
+ * may become the state of a member. Used by one thread.
  */
 public final class HistoryLoader implements AutoCloseable {
     private static final int BATCH_ROWS_MAX = 1_000;
@@ -92,7 +93,7 @@ public final class HistoryLoader implements AutoCloseable {
         if (kind == ChangeKind.TOMBSTONE) {
             open.delete(Keyspace.LATEST, userKey);
         } else if (userKey.length > 0) {
-            open.put(Keyspace.LATEST, userKey, record);
+            open.putShared(userKey, historyKey, record);
         }
         batchRows++;
         batchBytes += historyKey.length + record.length + indexKey.length;

@@ -8,6 +8,7 @@ import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.hash.StoreHasher;
 import io.metastore.mvcc.row.MetaRows;
 import io.metastore.mvcc.row.Revisions;
+import java.util.function.BooleanSupplier;
 
 /**
  * The versions of all keys. The store keeps its state in the rows of the engine, so it needs no
@@ -17,9 +18,18 @@ import io.metastore.mvcc.row.Revisions;
 public final class MvccStore {
     private final Engine engine;
     private final StoreHasher hasher;
+    private final BooleanSupplier sharesValues;
 
     /** The store in {@code engine}. The caller closes the engine. */
     public MvccStore(Engine engine) {
+        this(engine, () -> false);
+    }
+
+    /**
+     * @param sharesValues whether the level allows {@link WriteBatch#putShared}
+     */
+    public MvccStore(Engine engine, BooleanSupplier sharesValues) {
+        this.sharesValues = sharesValues;
         this.engine = engine;
         this.hasher = new StoreHasher(engine);
     }
@@ -37,7 +47,7 @@ public final class MvccStore {
 
     /** Starts a transaction for one command in {@code batch}. */
     public WriteTxn write(WriteBatch batch) {
-        return new WriteTxn(batch);
+        return new WriteTxn(batch, sharesValues.getAsBoolean());
     }
 
     /** The current revision of the committed state; 1 if the store is empty. */
@@ -65,6 +75,17 @@ public final class MvccStore {
         if (writes != null) {
             batch.put(Keyspace.META, MetaRows.COMPACT_WRITES, writes);
         }
+    }
+
+    /**
+     * Releases unused space, and second copies of values. Blocks until this is done, while reads
+     * and writes continue.
+     */
+    public void defragment() {
+        if (sharesValues.getAsBoolean()) {
+            ValueSharing.run(engine);
+        }
+        engine.defragment();
     }
 
     /** Hashes of history, for comparison with other members. */

@@ -37,21 +37,55 @@ public final class WriteTxn implements ReadView {
     private final LatestVersions latest;
     private final ChangeList changes = new ChangeList();
 
-    WriteTxn(WriteBatch batch) {
+    private final boolean sharesValues;
+    private boolean comparesReadValues;
+
+    /** The key that was looked up last, until the next change. A put follows its compare. */
+    private @Nullable Found found;
+
+    /**
+     * @param metadata null if the key does not exist
+     * @param version null if the key does not exist, or only its metadata was read
+     */
+    private record Found(
+            ByteString key, @Nullable KeyMetadata metadata, @Nullable KeyValue version) {}
+
+    WriteTxn(WriteBatch batch, boolean sharesValues) {
+        this.sharesValues = sharesValues;
         this.batch = batch;
         this.before = Revisions.of(batch);
         this.main = before.current() + 1;
         this.latest = new LatestVersions(batch);
     }
 
+    /** Puts will read the previous versions, so one lookup can serve a compare and its put. */
+    public void expectPreviousVersions() {
+        comparesReadValues = true;
+    }
+
     /** The newest version of {@code key}, or null if the key does not exist. */
     public @Nullable KeyValue get(ByteString key) {
-        return latest.get(key);
+        return find(key, true).version();
     }
 
     @Override
     public @Nullable KeyMetadata metadata(ByteString key) {
-        return latest.metadata(key.toByteArray());
+        return find(key, comparesReadValues).metadata();
+    }
+
+    private Found find(ByteString key, boolean withValue) {
+        if (found != null
+                && found.key().equals(key)
+                && (!withValue || found.version() != null || found.metadata() == null)) {
+            return found;
+        }
+        if (withValue) {
+            KeyValue version = latest.get(key);
+            found = new Found(key, version == null ? null : KeyMetadata.of(version), version);
+        } else {
+            found = new Found(key, latest.metadata(key.toByteArray()), null);
+        }
+        return found;
     }
 
     /** The revision of the state that reads see: the next revision after the first change. */
@@ -85,11 +119,10 @@ public final class WriteTxn implements ReadView {
      * @return the previous version, or null if the key did not exist
      */
     public @Nullable KeyValue put(ByteString key, ByteString value, long lease) {
-        byte[] keyBytes = key.toByteArray();
-        KeyValue previous = latest.get(keyBytes);
-        KeyMetadata replaced = previous == null ? null : KeyMetadata.of(previous);
-        write(keyBytes, next(key, value, lease, replaced), replaced, previous);
-        return previous;
+        Found previous = find(key, true);
+        KeyMetadata replaced = previous.metadata();
+        write(key.toByteArray(), next(key, value, lease, replaced), replaced, previous.version());
+        return previous.version();
     }
 
     /**
@@ -99,9 +132,8 @@ public final class WriteTxn implements ReadView {
      * @return the metadata of the previous version, or null if the key did not exist
      */
     public @Nullable KeyMetadata putUnread(ByteString key, ByteString value, long lease) {
-        byte[] keyBytes = key.toByteArray();
-        KeyMetadata replaced = latest.metadata(keyBytes);
-        write(keyBytes, next(key, value, lease, replaced), replaced, null);
+        KeyMetadata replaced = find(key, false).metadata();
+        write(key.toByteArray(), next(key, value, lease, replaced), replaced, null);
         return replaced;
     }
 
@@ -126,8 +158,13 @@ public final class WriteTxn implements ReadView {
             @Nullable KeyMetadata replaced,
             @Nullable KeyValue previous) {
         byte[] row = version.toByteArray();
-        batch.put(Keyspace.LATEST, key, row);
-        putHistory(key, row, ChangeKind.PUT);
+        byte[] historyKey = HistoryKey.of(main, changes.count(), ChangeKind.PUT);
+        if (sharesValues) {
+            batch.putShared(key, historyKey, row);
+        } else {
+            batch.put(Keyspace.LATEST, key, row);
+        }
+        putHistory(key, historyKey, row);
         changes.add(change(version, replaced, previous));
     }
 
@@ -205,7 +242,7 @@ public final class WriteTxn implements ReadView {
         ByteString key = UnsafeByteOperations.unsafeWrap(keyBytes);
         batch.delete(Keyspace.LATEST, keyBytes);
         byte[] row = KeyValue.newBuilder().setKey(key).build().toByteArray();
-        putHistory(keyBytes, row, ChangeKind.TOMBSTONE);
+        putHistory(keyBytes, HistoryKey.of(main, changes.count(), ChangeKind.TOMBSTONE), row);
         KeyValue tombstone = KeyValue.newBuilder().setKey(key).setModRevision(main).build();
         changes.add(
                 previous.getModRevision() == main
@@ -213,10 +250,11 @@ public final class WriteTxn implements ReadView {
                         : new Change(EventType.DELETE, tombstone, previous));
     }
 
-    private void putHistory(byte[] key, byte[] row, ChangeKind kind) {
-        long sub = changes.count();
-        batch.put(Keyspace.HISTORY, HistoryKey.of(main, sub, kind), row);
-        batch.put(Keyspace.INDEX, IndexKey.of(key, main, sub), kind.row());
+    private void putHistory(byte[] key, byte[] historyKey, byte[] row) {
+        found = null;
+        batch.put(Keyspace.HISTORY, historyKey, row);
+        byte[] indexKey = IndexKey.of(key, main, changes.count());
+        batch.put(Keyspace.INDEX, indexKey, HistoryKey.kind(historyKey).row());
     }
 
     private Change change(

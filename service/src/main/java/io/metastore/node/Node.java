@@ -188,7 +188,7 @@ public final class Node implements AutoCloseable {
         return new Maintenance(
                 compaction,
                 new Defragmentation(
-                        stores.engine(),
+                        stores.keys(),
                         environment.executors().defragmentation(),
                         environment.nanoTime(),
                         this::defragmented),

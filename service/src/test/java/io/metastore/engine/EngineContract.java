@@ -65,6 +65,36 @@ public abstract class EngineContract {
     }
 
     @Test
+    void a_shared_value_is_read_like_any_other_and_stays_for_those_who_are_reading() {
+        byte[] key = bytes("a");
+        byte[] value = bytes("v".repeat(5_000));
+        try (WriteBatch batch = engine.begin()) {
+            batch.putShared(key, bytes("at"), value);
+            batch.put(Keyspace.HISTORY, bytes("at"), value);
+            assertThat(batch.get(LATEST, key)).isEqualTo(value);
+            batch.commit();
+        }
+        assertThat(engine.get(LATEST, key)).isEqualTo(value);
+        assertThat(engine.count(LATEST, START, null)).isOne();
+
+        try (Snapshot snapshot = engine.snapshot();
+                Cursor rows = engine.scan(LATEST, START, null, BACKWARD)) {
+            try (WriteBatch batch = engine.begin()) {
+                assertThat(batch.get(LATEST, key)).isEqualTo(value);
+                assertThat(scan(batch, START, null, FORWARD))
+                        .isEqualTo(scan(snapshot, START, null, FORWARD));
+                batch.delete(LATEST, key);
+                batch.delete(Keyspace.HISTORY, bytes("at"));
+                batch.commit();
+            }
+            assertThat(snapshot.get(LATEST, key)).isEqualTo(value);
+            assertThat(rows.next()).isTrue();
+            assertThat(rows.valueBytes()).isEqualTo(value.length);
+            assertThat(rows.value()).isEqualTo(value);
+        }
+    }
+
+    @Test
     void a_row_is_found_replaced_and_removed() {
         put("a", "1");
         assertThat(text(engine.get(LATEST, bytes("a")))).isEqualTo("1");

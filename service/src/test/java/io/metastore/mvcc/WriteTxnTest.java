@@ -12,8 +12,11 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
 import io.metastore.api.mvccpb.Event.EventType;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.row.KeyMetadata;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -212,5 +215,36 @@ final class WriteTxnTest {
                     assertThatThrownBy(() -> txn.checkRevision(-1))
                             .hasMessage(EtcdError.COMPACTED.message());
                 });
+    }
+
+    @Test
+    void a_compare_and_its_put_share_one_lookup() {
+        fixture.put("a", "1");
+        List<String> lookups = new ArrayList<>();
+        try (WriteBatch batch = fixture.engine.begin()) {
+            var counted =
+                    (WriteBatch)
+                            Proxy.newProxyInstance(
+                                    getClass().getClassLoader(),
+                                    new Class<?>[] {WriteBatch.class},
+                                    (proxy, method, arguments) -> {
+                                        if (method.getName().startsWith("get")
+                                                && arguments[0] != Keyspace.META) {
+                                            lookups.add(method.getName());
+                                        }
+                                        return method.invoke(batch, arguments);
+                                    });
+            WriteTxn txn = fixture.store.write(counted);
+
+            assertThat(txn.metadata(bytes("a"))).extracting(KeyMetadata::version).isEqualTo(1L);
+            txn.putUnread(bytes("a"), bytes("2"), 0);
+            txn.expectPreviousVersions();
+            assertThat(txn.metadata(bytes("a"))).extracting(KeyMetadata::version).isEqualTo(2L);
+            assertThat(txn.put(bytes("a"), bytes("3"), 0))
+                    .extracting(KeyValue::getValue)
+                    .isEqualTo(bytes("2"));
+        }
+
+        assertThat(lookups).containsExactly("getMetadata", "get");
     }
 }

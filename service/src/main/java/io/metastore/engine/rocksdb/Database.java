@@ -48,6 +48,9 @@ final class Database {
     private final MemoryEngine meta = new MemoryEngine();
     private volatile Published published;
 
+    /** As last calculated, by any thread. */
+    volatile DatabaseMaintenance.FileUse fileUse = new DatabaseMaintenance.FileUse(0, 0);
+
     /** Whether another database has replaced this one, so that its files can be deleted. */
     private volatile boolean replaced;
 
@@ -215,6 +218,26 @@ final class Database {
         return get(family, readOptions, key);
     }
 
+    /** Like {@link #get(Keyspace, ReadOptions, byte[])}, while no other thread can commit. */
+    byte @Nullable [] get(Keyspace keyspace, byte[] key) {
+        return get(keyspace, readOptions, key);
+    }
+
+    /** Returns the value of a row, also if it is a {@link SharedValue}. */
+    byte @Nullable [] get(Keyspace keyspace, ReadOptions options, byte[] key) {
+        byte[] row = get(family(keyspace), options, key);
+        return row == null || keyspace != Keyspace.LATEST
+                ? row
+                : SharedValue.value(row, at -> get(Keyspace.HISTORY, options, at));
+    }
+
+    /** Makes a cursor over the family of a keyspace return {@link SharedValue}s too. */
+    Cursor withValues(Keyspace keyspace, ReadOptions options, Cursor rows) {
+        return keyspace == Keyspace.LATEST
+                ? SharedValue.over(rows, at -> get(Keyspace.HISTORY, options, at))
+                : rows;
+    }
+
     byte @Nullable [] get(ColumnFamilyHandle family, ReadOptions options, byte[] key) {
         try {
             return rocks.get(family, options, key);
@@ -224,12 +247,13 @@ final class Database {
     }
 
     /**
-     * Scans the newest rows. Call it only after {@link #enter}, and close the cursor before {@link
-     * #leave}.
+     * Scans the newest rows, while no other thread can commit. Call it only after {@link #enter},
+     * and close the cursor before {@link #leave}.
      */
     Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction) {
         Bounds bounds = new Bounds(from, to, direction);
-        return DatabaseCursor.open(this, family(keyspace), null, bounds, () -> {});
+        Cursor rows = DatabaseCursor.open(this, family(keyspace), null, bounds, () -> {});
+        return withValues(keyspace, readOptions, rows);
     }
 
     EngineException failed(String what, RocksDBException e) {

@@ -1,8 +1,10 @@
 package io.metastore.engine.rocksdb;
 
+import io.metastore.engine.Keyspace;
 import java.util.ArrayList;
 import java.util.List;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ColumnFamilyMetaData;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.FlushOptions;
@@ -15,9 +17,16 @@ import org.rocksdb.Status;
 /** Operations on a whole database. Any thread that has entered it. */
 final class DatabaseMaintenance {
     private static final String FILE_BYTES = "rocksdb.live-sst-files-size";
-    private static final String LIVE_BYTES = "rocksdb.estimate-live-data-size";
     private static final String READER_BYTES = "rocksdb.estimate-table-readers-mem";
     private static final String BUFFER_BYTES = "rocksdb.cur-size-all-mem-tables";
+
+    /** HISTORY is merged when one part in so many of it may be unused. */
+    private static final int UNUSED_FRACTION = 4;
+
+    /**
+     * The size of all files and of their live rows. Finding the latter takes time for each file.
+     */
+    record FileUse(long bytes, long liveBytes) {}
 
     private DatabaseMaintenance() {}
 
@@ -28,6 +37,36 @@ final class DatabaseMaintenance {
             database.rocks().flush(options, new ArrayList<>(database.families()));
         } catch (RocksDBException e) {
             throw database.failed("write", e);
+        }
+    }
+
+    /**
+     * Starts to merge the deletions in the files of HISTORY if that pays. Even a few of them are
+     * spread over all files, so a merge rewrites everything. It therefore waits until a fair part
+     * of the rows has been deleted, or a fair part of the bytes written, since the last one.
+     */
+    static void releaseHistory(Database database) {
+        ColumnFamilyHandle history = database.family(Keyspace.HISTORY);
+        long entries = 0;
+        long deletions = 0;
+        long bytes = 0;
+        long mergedBytes = 0;
+        for (LevelMetaData level : database.rocks().getColumnFamilyMetaData(history).levels()) {
+            bytes += level.size();
+            mergedBytes = level.level() == 0 ? 0 : level.size();
+            for (SstFileMetaData file : level.files()) {
+                entries += file.numEntries();
+                deletions += file.numDeletions();
+            }
+        }
+        if (deletions > 0
+                && (deletions * UNUSED_FRACTION >= entries - deletions
+                        || (bytes - mergedBytes) * UNUSED_FRACTION >= bytes)) {
+            try {
+                database.rocks().suggestCompactRange(history);
+            } catch (RocksDBException e) {
+                throw database.failed("compact", e);
+            }
         }
     }
 
@@ -69,34 +108,36 @@ final class DatabaseMaintenance {
         return sum(database, List.of(FILE_BYTES, BUFFER_BYTES));
     }
 
-    /**
-     * RocksDB's estimate from the sizes of its levels, minus the share of rows that pending
-     * deletions will remove.
-     */
+    /** The size without the share of rows that pending deletions will remove. */
     static long sizeInUseBytes(Database database) {
-        long live = 0;
-        try {
+        long fileBytes = sum(database, List.of(FILE_BYTES));
+        FileUse use = database.fileUse;
+        if (use.bytes() != fileBytes) {
+            long live = 0;
             for (ColumnFamilyHandle family : database.families()) {
-                long bytes = database.rocks().getLongProperty(family, LIVE_BYTES);
-                live += (long) (bytes * livePart(database, family));
+                live += liveBytes(database.rocks().getColumnFamilyMetaData(family));
             }
-        } catch (RocksDBException e) {
-            throw database.failed("read", e);
+            use = new FileUse(fileBytes, Math.min(fileBytes, live));
+            database.fileUse = use;
         }
-        return Math.min(sizeBytes(database), live + sum(database, List.of(BUFFER_BYTES)));
+        return use.liveBytes() + sum(database, List.of(BUFFER_BYTES));
     }
 
-    /** A deletion is an entry itself and removes another one. */
-    private static double livePart(Database database, ColumnFamilyHandle family) {
+    /** A deletion is an entry itself, takes next to no space, and removes another one. */
+    private static long liveBytes(ColumnFamilyMetaData family) {
         long entries = 0;
         long deletions = 0;
-        for (LevelMetaData level : database.rocks().getColumnFamilyMetaData(family).levels()) {
+        for (LevelMetaData level : family.levels()) {
             for (SstFileMetaData file : level.files()) {
                 entries += file.numEntries();
                 deletions += file.numDeletions();
             }
         }
-        return entries == 0 ? 1 : Math.max(0, entries - 2.0 * deletions) / entries;
+        if (deletions == 0) {
+            return family.size();
+        }
+        double livePart = Math.max(0, entries - 2.0 * deletions) / Math.max(1, entries - deletions);
+        return (long) (family.size() * livePart);
     }
 
     private static long sum(Database database, List<String> properties) {

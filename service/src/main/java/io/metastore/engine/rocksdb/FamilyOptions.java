@@ -16,8 +16,8 @@ import org.rocksdb.util.SizeUnit;
 /**
  * The options of the column families. ADR 0008 has the measurements. LATEST has random reads, so it
  * has small blocks and a filter. It also has random writes, but puts only look up the metadata, so
- * it is compacted in few, large steps. Rows of HISTORY are appended, and lookups are for existing
- * revisions. INDEX is only scanned. So neither needs a filter.
+ * it is compacted in few, large steps. Rows of HISTORY are appended, but deletions make its files
+ * overlap, so the lookups of shared values need a filter. INDEX is only scanned, and needs none.
  */
 final class FamilyOptions implements AutoCloseable {
     /**
@@ -46,6 +46,9 @@ final class FamilyOptions implements AutoCloseable {
     /** The size of that level, in write buffers, before RocksDB adds another level above it. */
     private static final int BASE_LEVEL_BUFFERS = 16;
 
+    /** A few deletions make a merge rewrite the whole base level, so that of HISTORY is small. */
+    private static final int HISTORY_BASE_LEVEL_BUFFERS = 2;
+
     private static final int LEVEL_FACTOR = 4;
 
     /** Compresses a little less, but faster. */
@@ -57,10 +60,16 @@ final class FamilyOptions implements AutoCloseable {
     private static final long DELETIONS_IN_WINDOW = 256;
     private static final double DELETIONS_PART = 0.25;
 
+    /** In INDEX, every put causes a deletion sooner or later. Only long runs slow scans down. */
+    private static final long INDEX_DELETIONS_IN_WINDOW = 1000;
+
     private final BloomFilter filter = new BloomFilter(FILTER_BITS_PER_KEY, false);
     private final TablePropertiesCollectorFactory deletions =
             TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
                     DELETIONS_WINDOW_ROWS, DELETIONS_IN_WINDOW, DELETIONS_PART);
+    private final TablePropertiesCollectorFactory runsOfDeletions =
+            TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(
+                    DELETIONS_WINDOW_ROWS, INDEX_DELETIONS_IN_WINDOW, 0);
     private final CompressionOptions quickly = new CompressionOptions().setLevel(-LZ4_ACCELERATION);
     private final ColumnFamilyOptions latest;
     private final ColumnFamilyOptions history;
@@ -78,8 +87,13 @@ final class FamilyOptions implements AutoCloseable {
                         family(
                                 lookedUp(filtered(table(budget, BLOCK_BYTES), budget), budget),
                                 small));
-        this.history = family(table(budget, HISTORY_BLOCK_BYTES), large);
-        this.index = changedByChance(family(table(budget, BLOCK_BYTES), small));
+        // DatabaseMaintenance.releaseHistory decides when its deletions are worth a merge.
+        this.history =
+                family(filtered(table(budget, HISTORY_BLOCK_BYTES), budget), large, List.of())
+                        .setMaxBytesForLevelBase(HISTORY_BASE_LEVEL_BUFFERS * large);
+        this.index =
+                changedByChance(
+                        family(table(budget, BLOCK_BYTES), small, List.of(runsOfDeletions)));
         this.others = family(filtered(table(budget, BLOCK_BYTES), budget), small);
     }
 
@@ -111,9 +125,16 @@ final class FamilyOptions implements AutoCloseable {
     }
 
     private ColumnFamilyOptions family(BlockBasedTableConfig table, long writeBufferBytes) {
+        return family(table, writeBufferBytes, List.of(deletions));
+    }
+
+    private static ColumnFamilyOptions family(
+            BlockBasedTableConfig table,
+            long writeBufferBytes,
+            List<TablePropertiesCollectorFactory> collectors) {
         // Only these options support a table properties collector.
         try (Options all = new Options()) {
-            all.setTablePropertiesCollectorFactory(List.of(deletions));
+            all.setTablePropertiesCollectorFactory(collectors);
             return new ColumnFamilyOptions(all)
                     .setWriteBufferSize(writeBufferBytes)
                     .setMaxWriteBufferNumber(WRITE_BUFFERS_MAX)
@@ -170,6 +191,7 @@ final class FamilyOptions implements AutoCloseable {
         history.close();
         latest.close();
         quickly.close();
+        runsOfDeletions.close();
         deletions.close();
         filter.close();
     }

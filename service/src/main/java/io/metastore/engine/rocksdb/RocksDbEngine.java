@@ -70,6 +70,12 @@ public final class RocksDbEngine implements Engine {
 
     @Override
     public byte @Nullable [] get(Keyspace keyspace, byte[] key) {
+        if (keyspace == Keyspace.LATEST) {
+            // The value may be in another row, which a compaction could remove in between.
+            try (Snapshot snapshot = snapshot()) {
+                return snapshot.get(keyspace, key);
+            }
+        }
         Database database = enter();
         try {
             return keyspace == Keyspace.META
@@ -92,6 +98,11 @@ public final class RocksDbEngine implements Engine {
 
     @Override
     public Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction) {
+        if (keyspace == Keyspace.LATEST) {
+            try (Snapshot snapshot = snapshot()) {
+                return snapshot.scan(keyspace, from, to, direction);
+            }
+        }
         Database database = enter();
         if (keyspace == Keyspace.META) {
             database.leave();
@@ -192,6 +203,7 @@ public final class RocksDbEngine implements Engine {
         Database database = enter();
         try {
             DatabaseMaintenance.flush(database);
+            DatabaseMaintenance.releaseHistory(database);
         } finally {
             database.leave();
         }

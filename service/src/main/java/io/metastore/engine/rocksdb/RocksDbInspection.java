@@ -112,7 +112,7 @@ public final class RocksDbInspection implements View, AutoCloseable {
 
     @Override
     public byte @Nullable [] get(Keyspace keyspace, byte[] key) {
-        return database.get(database.family(keyspace), key);
+        return database.get(keyspace, key);
     }
 
     @Override

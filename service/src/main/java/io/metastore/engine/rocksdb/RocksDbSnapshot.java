@@ -38,7 +38,7 @@ final class RocksDbSnapshot implements Snapshot {
         try {
             return keyspace == Keyspace.META && published != null
                     ? published.meta().get(keyspace, key)
-                    : database.get(database.family(keyspace), options, key);
+                    : database.get(keyspace, options, key);
         } finally {
             uses.leave();
         }
@@ -61,7 +61,8 @@ final class RocksDbSnapshot implements Snapshot {
             uses.leave();
             return published.meta().scan(keyspace, from, to, direction);
         }
-        return open(database.family(keyspace), new Bounds(from, to, direction));
+        Cursor rows = open(database.family(keyspace), new Bounds(from, to, direction));
+        return database.withValues(keyspace, options, rows);
     }
 
     private Cursor open(ColumnFamilyHandle family, Bounds bounds) {

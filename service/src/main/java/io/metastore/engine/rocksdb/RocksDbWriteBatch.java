@@ -53,9 +53,18 @@ final class RocksDbWriteBatch implements WriteBatch {
 
     @Override
     public void put(Keyspace keyspace, byte[] key, byte[] value) {
+        put(keyspace, key, value, value);
+    }
+
+    @Override
+    public void putShared(byte[] key, byte[] historyKey, byte[] value) {
+        put(Keyspace.LATEST, key, value, SharedValue.row(historyKey, value));
+    }
+
+    private void put(Keyspace keyspace, byte[] key, byte[] value, byte[] stored) {
         beginWrite();
         try {
-            writes.put(database.family(keyspace), key, value);
+            writes.put(database.family(keyspace), key, stored);
             if (keyspace == Keyspace.LATEST) {
                 countLatest(exists(key) ? 0 : 1);
                 writes.put(database.metadataFamily(), key, engine.metadata().of(value));
@@ -118,7 +127,7 @@ final class RocksDbWriteBatch implements WriteBatch {
         if (written != null) {
             return written == UncommittedRows.REMOVED ? null : written;
         }
-        byte[] committed = database.get(database.family(keyspace), key);
+        byte[] committed = database.get(keyspace, key);
         if (keyspace == Keyspace.LATEST) {
             remember(key, committed);
         }

@@ -52,6 +52,11 @@ public final class RunningHash implements WriteBatch {
     }
 
     @Override
+    public void putShared(byte[] key, byte[] historyKey, byte[] value) {
+        batch.putShared(key, historyKey, value);
+    }
+
+    @Override
     public void delete(Keyspace keyspace, byte[] key) {
         add(keyspace, key, null);
         batch.delete(keyspace, key);

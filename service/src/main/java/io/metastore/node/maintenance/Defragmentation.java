@@ -3,7 +3,7 @@ package io.metastore.node.maintenance;
 import io.metastore.api.etcdserverpb.DefragmentRequest;
 import io.metastore.api.etcdserverpb.DefragmentResponse;
 import io.metastore.auth.PermissionCheck;
-import io.metastore.engine.Engine;
+import io.metastore.mvcc.MvccStore;
 import io.metastore.node.access.Caller;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * space they freed. Any thread.
  */
 public final class Defragmentation {
-    private final Engine engine;
+    private final MvccStore store;
     private final Executor thread;
     private final LongSupplier nanoTime;
     private final LongConsumer tookNanos;
@@ -31,8 +31,8 @@ public final class Defragmentation {
      * @param tookNanos called after each run, before its callers are answered
      */
     public Defragmentation(
-            Engine engine, Executor thread, LongSupplier nanoTime, LongConsumer tookNanos) {
-        this.engine = engine;
+            MvccStore store, Executor thread, LongSupplier nanoTime, LongConsumer tookNanos) {
+        this.store = store;
         this.thread = thread;
         this.nanoTime = nanoTime;
         this.tookNanos = tookNanos;
@@ -78,7 +78,7 @@ public final class Defragmentation {
     private void defragment(CompletableFuture<Void> answer) {
         long startNanos = nanoTime.getAsLong();
         try {
-            engine.defragment();
+            store.defragment();
             tookNanos.accept(nanoTime.getAsLong() - startNanos);
             ended();
             answer.complete(null);

@@ -62,6 +62,24 @@ class SpaceTest {
     }
 
     @Test
+    void a_few_deletions_cause_no_merge_of_the_history() throws InterruptedException {
+        long before = engine.sizeBytes();
+        try (WriteBatch batch = engine.begin()) {
+            for (int row = 0; row < ROWS; row += 20) {
+                batch.delete(Keyspace.HISTORY, key(row));
+            }
+            batch.commit();
+        }
+
+        engine.flush();
+        // A merge of so little would be over.
+        TimeUnit.MILLISECONDS.sleep(300);
+
+        assertThat(engine.sizeBytes()).isGreaterThanOrEqualTo(before);
+        assertThat(engine.sizeInUseBytes()).isBetween(before * 90 / 100, before * 97 / 100);
+    }
+
+    @Test
     void size_in_use_goes_down_with_deletions_before_the_space_is_back() {
         long before = engine.sizeInUseBytes();
         try (Cursor reader = scan()) {

@@ -3,6 +3,7 @@ package io.metastore.node.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.engine.Engine;
+import io.metastore.mvcc.MvccStore;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -15,7 +16,8 @@ final class DefragmentationTest {
     private int runs;
     private boolean failing;
     private final Defragmentation defragmentation =
-            new Defragmentation(engine(), waiting::addLast, () -> runs * 5L, durations::addLast);
+            new Defragmentation(
+                    new MvccStore(engine()), waiting::addLast, () -> runs * 5L, durations::addLast);
 
     @Test
     void a_run_is_answered_when_it_is_over() {
