@@ -25,6 +25,7 @@ final class KeepAliveCall implements StreamObserver<LeaseKeepAliveRequest> {
     private final LeaseService leases;
     private final ServerCallStreamObserver<LeaseKeepAliveResponse> observer;
     private final Deque<CompletableFuture<LeaseKeepAliveResponse>> answers = new ArrayDeque<>();
+    private int unrequested;
     private boolean halfClosed;
     private boolean ended;
 
@@ -60,9 +61,18 @@ final class KeepAliveCall implements StreamObserver<LeaseKeepAliveRequest> {
         drain();
     }
 
+    /**
+     * Responses are small and urgent, so they do not wait until watches on the same connection
+     * leave room. Their number is limited by reading further requests only when there is room.
+     */
     private void drain() {
-        while (!ended && observer.isReady() && !answers.isEmpty() && answers.peek().isDone()) {
+        while (!ended && !answers.isEmpty() && answers.peek().isDone()) {
             send(answers.remove());
+        }
+        if (!ended && unrequested > 0 && observer.isReady()) {
+            int more = unrequested;
+            unrequested = 0;
+            observer.request(more);
         }
         if (!ended && halfClosed && answers.isEmpty()) {
             ended = true;
@@ -81,6 +91,6 @@ final class KeepAliveCall implements StreamObserver<LeaseKeepAliveRequest> {
             return;
         }
         observer.onNext(answer.join());
-        observer.request(1);
+        unrequested++;
     }
 }

@@ -36,8 +36,18 @@ public final class Drain implements Handler<Void> {
     }
 
     /** Runs the writer whenever the response has room again, until it has ended. */
-    public static void whenever(HttpServerResponse response, Runnable writer) {
-        response.drainHandler(new Drain(response, writer));
+    public static Drain whenever(HttpServerResponse response, Runnable writer) {
+        var drain = new Drain(response, writer);
+        response.drainHandler(drain);
+        return drain;
+    }
+
+    /**
+     * Whether the writer waits for its turn. If something else wakes it meanwhile, it must not take
+     * the room of those before it.
+     */
+    public boolean isDue() {
+        return scheduled;
     }
 
     /** Like {@link #whenever}, but only the next time. */

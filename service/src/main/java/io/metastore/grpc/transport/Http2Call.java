@@ -18,6 +18,7 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A gRPC call on an HTTP/2 stream. The service is notified of the end exactly once: with {@code
@@ -34,6 +35,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     /** Ignores everything until the service has accepted the call. */
     private Listener<Q> listener = new Listener<>() {};
 
+    private @Nullable Drain drain;
     private boolean ended;
     private boolean cancelled;
 
@@ -52,7 +54,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     void start(Metadata headers) {
         request.response().closeHandler(closed -> cancel());
         if (!getMethodDescriptor().getType().serverSendsOneMessage()) {
-            Drain.whenever(request.response(), () -> tell(Listener::onReady));
+            drain = Drain.whenever(request.response(), () -> tell(Listener::onReady));
         }
         guarded(() -> listener = method.getServerCallHandler().startCall(this, headers));
         if (request.response().closed()) {
@@ -159,7 +161,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
 
     @Override
     public boolean isReady() {
-        return !ended && response.isReady();
+        return !ended && response.isReady() && (drain == null || !drain.isDue());
     }
 
     @Override

@@ -39,6 +39,7 @@ final class EventStream implements WatchSink {
     private long createdRevision;
     private int quietTimes;
     private boolean begun;
+    private @Nullable Drain drain;
     private boolean ended;
 
     private EventStream(Source source, Exchange exchange, EventOptions options, Runnable onEnd) {
@@ -58,7 +59,7 @@ final class EventStream implements WatchSink {
     static void open(Source source, Exchange exchange, EventOptions options, Runnable onEnd) {
         EventStream events = new EventStream(source, exchange, options, onEnd);
         exchange.request().response().closeHandler(closed -> events.end());
-        Drain.whenever(exchange.request().response(), events.stream::onReady);
+        events.drain = Drain.whenever(exchange.request().response(), events.stream::onReady);
         WatchAccess.create(events.stream, options.watch(), options.caller())
                 .thenRun(() -> events.created(source.limits()));
     }
@@ -112,7 +113,7 @@ final class EventStream implements WatchSink {
 
     @Override
     public boolean isReady() {
-        return !ended && writer.isReady();
+        return !ended && writer.isReady() && (drain == null || !drain.isDue());
     }
 
     @Override
