@@ -6,9 +6,8 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/retry.sh"
 
 etcd=$("$here/etcd.sh" | tail -n 1)
-loads=$(realpath -m "$here/../target/tools")
+load=$(realpath -m "$here/../target/tools/kubeload")
 export CGO_ENABLED=0 PYTHONDONTWRITEBYTECODE=1
-retry go -C "$here/../go/kubeload" build -mod=readonly -trimpath -o "$loads/kubeload" .
-retry go -C "$here/../go/compat" build -mod=readonly -trimpath -o "$loads/leases" ./cmd/leases
+retry go -C "$here/../go/kubeload" build -mod=readonly -trimpath -o "$load" .
 [[ " $* " != *" --smoke "* ]] || python3 "$here/performance/test_performance.py"
-exec python3 "$here/performance/main.py" --etcd "$etcd" --loads "$loads" "$@"
+exec python3 "$here/performance/main.py" --etcd "$etcd" --load "$load" "$@"

@@ -38,6 +38,8 @@ var (
 	fill       = flag.Int("fill", 0, "only write this many other keys, 50 in a transaction")
 	first      = flag.Bool("first", false, "only time one transaction, one watch and one compaction")
 	keepalives = flag.Bool("keepalives", false, "only renew leases, one for each worker")
+	leases     = flag.Int("leases", 0, "only grant this many leases, renew them once and let them expire")
+	ttl        = flag.Duration("ttl", time.Minute, "of these leases; longer than it takes to grant all")
 	repeat     = flag.String("repeat", "", "only send the same `put or range` again and again, as cheaply as possible")
 )
 
@@ -63,6 +65,8 @@ func main() {
 		timeFirstCalls(ctx, connect(addresses)[0])
 	case *keepalives:
 		renewLeases(ctx, connect(addresses))
+	case *leases > 0:
+		expireLeases(ctx, connect(addresses)[0], connect(addresses)[0])
 	default:
 		updateObjects(ctx, connect(addresses))
 	}

@@ -73,13 +73,13 @@ func renewLeases(ctx context.Context, clients []*clientv3.Client) {
 	const ttlSeconds = 3600
 	granting, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	leases := make([]clientv3.LeaseID, *workers)
-	for i := range leases {
-		leases[i] = must(clients[0].Grant(granting, ttlSeconds)).ID
+	granted := make([]clientv3.LeaseID, *workers)
+	for i := range granted {
+		granted[i] = must(clients[0].Grant(granting, ttlSeconds)).ID
 	}
 	r := start(ctx)
 	r.work(*workers, func(number int) {
-		r.failed(renew(r, clients[number%len(clients)], leases[number]))
+		r.failed(renew(r, clients[number%len(clients)], granted[number]))
 	}).showAs("keepalives", "")
 }
 

@@ -42,7 +42,7 @@ class Timing:
 class Setup:
     server: Path
     etcd: Path
-    loads: Path
+    load: Path
     scratch: Path
     timing: Timing
 

@@ -33,7 +33,7 @@ def kubeload(cluster: Cluster, flags: Sequence[object], seconds: float,
              at: Sequence[str] = ()) -> Iterator[tuple[Callable[[], Any], Callable[[], None]]]:
     """Gives a function that reads the next line, and one that ends the load early. Failed calls go into the report."""
     secure = ["-certs", cluster.certificates] if cluster.certificates else []
-    words = [str(word) for word in [cluster.setup.loads / "kubeload", "-json", "-endpoints", ",".join(at or cluster.endpoints()),
+    words = [str(word) for word in [cluster.setup.load, "-json", "-endpoints", ",".join(at or cluster.endpoints()),
                                     "-duration", f"{seconds}s", *secure, *flags]]
     errors = cluster.directory / "kubeload.log"
     with errors.open("wb") as log, subprocess.Popen(words, stdout=subprocess.PIPE, stderr=log, text=True) as process:
@@ -62,7 +62,8 @@ def once(cluster: Cluster, *flags: object, seconds: float) -> Any:
         return line()
 
 
-def windows(cluster: Cluster, ends: Sequence[float], *flags: object, at: Sequence[str] = ()) -> dict[float, Window]:
+def windows(cluster: Cluster, ends: Sequence[float], *flags: object, at: Sequence[str] = (),
+            attempts: int = 5) -> dict[float, Window]:
     """One load, in windows that end at these seconds."""
     ends = sorted(set(ends))
     found, begin, cpu = {}, 0.0, cluster.cpu_seconds()
@@ -78,7 +79,10 @@ def windows(cluster: Cluster, ends: Sequence[float], *flags: object, at: Sequenc
             begin, cpu = end, cpu + used
         total = line()
     if not total["count"]:
-        raise Failure("no request has succeeded")
+        if attempts == 1 or ends[-1] > 2:
+            raise Failure("no request has succeeded")
+        # On a busy machine, the second of a smoke run can end before the first response.
+        return windows(cluster, ends, *flags, at=at, attempts=attempts - 1)
     found[begin] = dataclasses.replace(found[begin], list_p99_millis=total.get("lists", {}).get("p99Millis", 0))
     return found
 

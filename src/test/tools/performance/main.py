@@ -47,7 +47,7 @@ def parser() -> argparse.ArgumentParser:
     add("--out", type=Path, default=REPOSITORY / "target/performance", metavar="DIRECTORY",
         help="for the tables, their JSON and the logs of failures (target/performance); the data goes to TMPDIR")
     add("--smoke", action="store_true", help="every part of both tables for a moment; says nothing about speed")
-    for supplied in "--etcd", "--loads":
+    for supplied in "--etcd", "--load":
         add(supplied, type=Path, required=True, help=argparse.SUPPRESS)
     return made
 
@@ -135,7 +135,7 @@ def main() -> None:
     name = "smoke" if options.smoke else f"size-{options.size / 1e9:g}GB" if options.size else "speed"
     report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", [*speed.ROWS, *size.ROWS])
     with tempfile.TemporaryDirectory(prefix="metastore-performance.") as scratch:
-        setup = Setup(options.server.resolve(), options.etcd, options.loads, Path(scratch), timing)
+        setup = Setup(options.server.resolve(), options.etcd, options.load, Path(scratch), timing)
         try:
             report.facts = describe(setup)
             if options.smoke:

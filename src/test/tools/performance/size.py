@@ -239,11 +239,10 @@ def stream(cluster: Cluster, store: Store) -> None:
 
 
 def leases(cluster: Cluster, store: Store) -> None:
-    phases = json.loads(output([cluster.setup.loads / "leases", "-endpoint", cluster.members[0].client,
-                                "-total", store.leases, "-ttl", store.lease_seconds]))
-    for phase in LEASE_PHASES:
-        for key, value in phases[phase].items():
-            cluster.add(f"{phase}-{key}", value)
+    with load.kubeload(cluster, ["-leases", store.leases, "-ttl", f"{store.lease_seconds}s"], load.DAY_SECONDS) as (line, _):
+        for phase in LEASE_PHASES:
+            for key, value in line().items():
+                cluster.add(f"{phase}-{key}", value)
 
 
 def restart(cluster: Cluster, store: Store) -> None:
