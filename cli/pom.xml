@@ -71,6 +71,8 @@
     <resources>
       <resource>
         <directory>${project.build.directory}/generated-resources</directory>
+        <!-- A filtered file is only written if it differs. Otherwise, each build would compile the service again. -->
+        <filtering>true</filtering>
       </resource>
     </resources>
     <plugins>

@@ -1,9 +1,11 @@
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,8 +33,14 @@ final class KubernetesDescriptors {
         files.forEach(file -> set.addFile(file.toProto()));
         Path target = Path.of(arguments[1]);
         Files.createDirectories(target.getParent());
-        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(target))) {
+        var packed = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(packed)) {
             set.build().writeTo(out);
+        }
+        // After a change of the file, Maven compiles all modules again that depend on this one.
+        byte[] bytes = packed.toByteArray();
+        if (!Files.exists(target) || !Arrays.equals(Files.readAllBytes(target), bytes)) {
+            Files.write(target, bytes);
         }
     }
 
