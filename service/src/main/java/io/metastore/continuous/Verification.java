@@ -34,6 +34,8 @@ public final class Verification {
     private Verification() {}
 
     /**
+     * Verifies all bases, oldest first.
+     *
      * @param room a directory for the state of one base; the caller deletes it
      */
     public static void run(

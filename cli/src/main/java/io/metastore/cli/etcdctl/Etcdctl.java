@@ -202,7 +202,8 @@ public final class Etcdctl {
             throw new CommandFailure(ExitCodes.ERROR, "accepts 1 arg(s), received " + words.size());
         }
         String shell = words.get(0);
-        List<String> others = call.isEtcdctl() ? List.of() : List.of("server", "cert", "bench");
+        List<String> others =
+                call.isEtcdctl() ? List.of() : List.of("server", "backup", "cert", "bench");
         Completion completion = new Completion(program, others);
         terminal.print(
                 switch (shell) {

@@ -55,6 +55,8 @@ final class FeedReader implements AutoCloseable {
     @FunctionalInterface
     interface Receiver {
         /**
+         * Receives one step.
+         *
          * @param position the last complete revision
          */
         void accept(Changes step, Position position) throws IOException;

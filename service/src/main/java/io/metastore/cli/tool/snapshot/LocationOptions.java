@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -66,7 +67,8 @@ final class LocationOptions {
         } catch (IOException e) {
             throw new ToolFailure(location + ": " + Reasons.of(e), e);
         } catch (UncheckedIOException e) {
-            throw new ToolFailure(e.getMessage() + ": " + Reasons.of(e.getCause()), e);
+            throw new ToolFailure(
+                    e.getMessage() + ": " + Reasons.of(Objects.requireNonNull(e.getCause())), e);
         } catch (RuntimeException e) {
             throw e instanceof ToolUsageException
                     ? e

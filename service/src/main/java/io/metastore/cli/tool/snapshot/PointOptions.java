@@ -83,7 +83,7 @@ final class PointOptions {
 
     private @Nullable Instant instant() {
         try {
-            return time == null ? null : Times.parse(time, Clock.systemDefaultZone());
+            return time == null ? null : Times.parse(time, Clock.system(ZoneId.systemDefault()));
         } catch (IllegalArgumentException wrong) {
             throw new ToolUsageException("--to-time: " + wrong.getMessage());
         }
