@@ -65,8 +65,9 @@ public final class ChangeReplay {
         if (changes.hasAccess()) {
             replace(changes.getAccess());
         }
-        if (changes.getCompactRevision() > Math.max(0, Revisions.of(batch).compact())) {
-            stores.keys().compact(batch, changes.getCompactRevision());
+        long compact = changes.getCompactRevision();
+        if (compact > 0 && compact > Revisions.of(batch).compact()) {
+            stores.keys().compact(batch, compact);
         }
     }
 

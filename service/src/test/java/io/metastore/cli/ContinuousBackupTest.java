@@ -279,6 +279,14 @@ class ContinuousBackupTest {
     }
 
     @Test
+    void a_bump_of_0_keeps_the_revision() throws IOException {
+        tenSeconds();
+        String data = "--data-dir=" + directory.resolve("data");
+        assertThat(run("snapshot restore", data, "--bump-revision=0")).as(tool.err()).isZero();
+        assertThat(tool.out()).contains("Restored 1 keys at revision 11 ");
+    }
+
+    @Test
     void a_revision_of_two_timelines_needs_a_choice() throws IOException {
         tenSeconds();
         var other = new Feed(null);

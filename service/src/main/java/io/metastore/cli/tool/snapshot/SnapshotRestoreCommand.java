@@ -25,8 +25,10 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * Creates the data directory for a member of a new cluster from a snapshot or an etcd data
@@ -65,6 +67,7 @@ import picocli.CommandLine.Parameters;
 public final class SnapshotRestoreCommand implements Callable<Integer> {
     private final ToolContext context;
 
+    @Spec private CommandSpec spec = CommandSpec.create();
     @Mixin private RestoredMemberOptions member = new RestoredMemberOptions();
     @Mixin private OutputOptions output = new OutputOptions();
     @Mixin private ProgressOption progress = new ProgressOption();
@@ -116,8 +119,8 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             paramLabel = "<n>",
             description =
                     "Increase the latest revision by this much after restoring; 0"
-                            + " leaves it unchanged.")
-    private @Nullable Long bumpRevision;
+                            + " leaves it unchanged. A continuous backup has a safe default.")
+    private long bumpRevision;
 
     @Option(
             names = "--mark-compacted",
@@ -194,8 +197,10 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     }
 
     private RestoredState fromLocation(NewMember created, Path target) {
+        boolean given = spec.commandLine().getParseResult().hasMatchedOption("--bump-revision");
         var restore =
-                new ContinuousRestore(context, point, bumpRevision, created.peerUrls().size() > 1);
+                new ContinuousRestore(
+                        context, point, given ? bumpRevision : null, created.peerUrls().size() > 1);
         continuous = restore;
         var fresh = new RestoredDirectory(target, walDirectory, created);
         return location.use(
@@ -238,17 +243,16 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     }
 
     private RestoreOptions options() {
-        long bump = bumpRevision == null ? 0 : bumpRevision;
-        if (bump < 0) {
+        if (bumpRevision < 0) {
             throw new ToolUsageException("--bump-revision must not be negative");
         }
-        if (bump > 0 && !markCompacted) {
+        if (bumpRevision > 0 && !markCompacted) {
             throw new ToolUsageException("--mark-compacted is required with --bump-revision");
         }
-        if (bump == 0 && markCompacted) {
+        if (bumpRevision == 0 && markCompacted) {
             throw new ToolUsageException("--mark-compacted requires --bump-revision");
         }
-        return new RestoreOptions(skipHashCheck, bump);
+        return new RestoreOptions(skipHashCheck, bumpRevision);
     }
 
     private void print(NewMember created, Path target, RestoredState restored) {
