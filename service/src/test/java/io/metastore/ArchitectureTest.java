@@ -139,7 +139,8 @@ final class ArchitectureTest {
                     .whereLayer("alarm")
                     .mayOnlyBeAccessedByLayers("node", "apply", "backup", "migration", "continuous")
                     .whereLayer("level")
-                    .mayOnlyBeAccessedByLayers("cli", "app", "node", "apply", "member", "datadir")
+                    .mayOnlyBeAccessedByLayers(
+                            "cli", "app", "node", "apply", "member", "datadir", "raft.jraft")
                     .whereLayer("auth")
                     .mayOnlyBeAccessedByLayers("node", "apply")
                     .whereLayer("engine")

@@ -15,7 +15,10 @@ public enum Level {
     KNOWN_FIELDS(1),
 
     /** Members compare a hash that they keep up as they write. RocksDB stores large values once. */
-    LARGE_STORES(2);
+    LARGE_STORES(2),
+
+    /** The Raft log is in files of MetaStore's own format instead of RocksDB. */
+    LOG_SEGMENTS(3);
 
     /** The highest level that this program can run at. */
     public static final Level HIGHEST = values()[values().length - 1];

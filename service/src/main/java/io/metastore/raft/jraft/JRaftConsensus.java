@@ -2,6 +2,7 @@ package io.metastore.raft.jraft;
 
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
+import io.metastore.level.Level;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
@@ -30,6 +31,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -60,26 +62,35 @@ public final class JRaftConsensus implements Consensus {
     private final ConsensusConfig config;
     private final PeerAccess access;
     private final int silenceMillis;
+    private final BooleanSupplier allowsSegments;
     private final ConsensusObserver observer;
     private final Set<Proposal> proposals = ConcurrentHashMap.newKeySet();
     private volatile @Nullable RunningNode running;
     private @Nullable DirectoryLock lock;
 
     public JRaftConsensus(ConsensusConfig config, PeerAccess access, ConsensusObserver observer) {
-        this(config, access, SILENCE_MILLIS + 2 * config.heartbeatIntervalMillis(), observer);
+        this(
+                config,
+                access,
+                SILENCE_MILLIS + 2 * config.heartbeatIntervalMillis(),
+                () -> access.levels().required().getAsInt() >= Level.LOG_SEGMENTS.number(),
+                observer);
     }
 
     /**
      * @param silenceMillis how long a connection to a member may be silent before it is replaced
+     * @param allowsSegments whether older programs reject the data directory already
      */
     JRaftConsensus(
             ConsensusConfig config,
             PeerAccess access,
             int silenceMillis,
+            BooleanSupplier allowsSegments,
             ConsensusObserver observer) {
         this.config = config;
         this.access = access;
         this.silenceMillis = silenceMillis;
+        this.allowsSegments = allowsSegments;
         this.observer = observer;
     }
 
@@ -90,7 +101,15 @@ public final class JRaftConsensus implements Consensus {
         }
         lock = DirectoryLock.acquire(config.directory());
         try {
-            var node = new RunningNode(config, machine, handler, access, silenceMillis, observer);
+            var node =
+                    new RunningNode(
+                            config,
+                            machine,
+                            handler,
+                            access,
+                            silenceMillis,
+                            allowsSegments,
+                            observer);
             // The state machine may be called, and may call back, before start() returns.
             running = node;
             node.start();

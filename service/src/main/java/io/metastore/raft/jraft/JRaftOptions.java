@@ -51,11 +51,9 @@ final class JRaftOptions {
 
     private static RaftOptions raftOptions(ConsensusConfig config) {
         var options = new RaftOptions();
-        options.setSync(true);
         options.setSyncMeta(true);
         // CheckedEntryCodec adds a checksum of its own.
         options.setEnableLogEntryChecksum(false);
-        options.setOpenStatistics(false);
         options.setDisruptorBufferSize(QUEUE_ENTRIES);
         options.setApplyBatch(APPLY_BATCH);
         options.setMaxAppendBufferSize(APPEND_BUFFER_BYTES_MAX);

@@ -30,6 +30,7 @@ import io.metastore.raft.jraft.network.SnapshotFileService;
 import io.metastore.raft.jraft.network.SnapshotSender;
 import io.metastore.raft.jraft.network.Transfers;
 import io.metastore.raft.jraft.storage.DataDirectory;
+import io.metastore.raft.jraft.storage.RaftLog;
 import io.metastore.raft.jraft.storage.StorageFactory;
 import io.metastore.raft.jraft.storage.VoteFile;
 import java.util.Collection;
@@ -39,7 +40,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
 /**
@@ -76,6 +77,7 @@ final class RunningNode implements AutoCloseable {
             PeerHandler handler,
             PeerAccess access,
             int silenceMillis,
+            BooleanSupplier allowsSegments,
             ConsensusObserver observer) {
         var directory = new DataDirectory(config.directory());
         this.self = PeerIds.peerId(config.self());
@@ -100,18 +102,17 @@ final class RunningNode implements AutoCloseable {
                         voteFile::getTerm);
         JRaftOptions.apply(config, directory, options);
         this.transfers = new Transfers(observer, line -> line.to(LOG), System::nanoTime);
-        var logBytes = new LongAdder();
+        RaftLog log = directory.raftLog(allowsSegments, observer);
         this.snapshotDelay =
                 new SnapshotDelay(
                         System::nanoTime,
-                        logBytes::sum,
+                        log::writtenBytes,
                         directory.log().toFile()::getUsableSpace,
                         observer);
         options.replicators().onProgress(snapshotDelay::matched);
         this.commitNotifier = new CommitIndexNotifier(options.replicators()::sendHeartbeat);
         options.replicators().onMatch(commitNotifier::matched);
-        options.setServiceFactory(
-                new StorageFactory(voteFile, snapshotStorage(directory), observer, logBytes));
+        options.setServiceFactory(new StorageFactory(voteFile, log, snapshotStorage(directory)));
         options.setInitialConf(PeerIds.voters(config.voters()));
         options.setFsm(driver);
         this.firstElection =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Damages the files of a killed member and starts it again. It must refuse to start or have every
- * entry that it acknowledged.
+ * entry that it acknowledged. The log is in the library's database.
  */
 class CorruptionTest {
     private static final int ENTRIES = 200;
@@ -61,7 +61,8 @@ class CorruptionTest {
     }
 
     private static TestMember member(Path directory) {
-        return new TestMember(TestMember.config(self, List.of(self), directory));
+        return new TestMember(TestMember.config(self, List.of(self), directory))
+                .withLogInDatabase();
     }
 
     @Test

@@ -45,9 +45,15 @@ class LogSyncTest {
         System.clearProperty(RocksDBLogStorage.PART_ROCKSDB_OPTIONS_KEY);
     }
 
+    private TestGroup group(int size) {
+        var group = new TestGroup(directory, size);
+        group.members().forEach(TestMember::withLogInDatabase);
+        return group.start();
+    }
+
     @Test
     void each_acknowledgement_comes_after_a_sync_of_its_own() {
-        try (TestGroup group = new TestGroup(directory, 1).start()) {
+        try (TestGroup group = group(1)) {
             TestMember member = group.leader();
             for (int i = 0; i < SEQUENTIAL; i++) {
                 long before = syncs();
@@ -59,7 +65,7 @@ class LogSyncTest {
 
     @Test
     void concurrent_proposals_share_syncs_that_come_before_their_acknowledgements() {
-        try (TestGroup group = new TestGroup(directory, 1).start()) {
+        try (TestGroup group = group(1)) {
             TestMember member = group.leader();
             long before = syncs();
             List<CompletionStage<Long>> syncsMeanwhile = new ArrayList<>();
@@ -76,7 +82,7 @@ class LogSyncTest {
 
     @Test
     void a_bare_majority_syncs_on_every_member() {
-        try (TestGroup group = new TestGroup(directory, 3).start()) {
+        try (TestGroup group = group(3)) {
             TestMember first = group.leader();
             group.others(first).get(0).close();
             for (int i = 0; i < SEQUENTIAL; i++) {

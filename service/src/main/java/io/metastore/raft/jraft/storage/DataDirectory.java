@@ -2,11 +2,14 @@ package io.metastore.raft.jraft.storage;
 
 import io.metastore.disk.DurableFiles;
 import io.metastore.disk.PrivateFiles;
+import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.CorruptLogException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The directory with a member's log, vote and snapshots. The vote file is created first, so a log
@@ -14,6 +17,7 @@ import java.nio.file.Path;
  */
 public final class DataDirectory {
     private final Path root;
+    private LogInspection.@Nullable Segments segments;
 
     public DataDirectory(Path root) {
         this.root = root;
@@ -44,8 +48,10 @@ public final class DataDirectory {
         try {
             Vote vote = openVote();
             // Every entry in the log has a term of at least 1.
-            if (vote.term() > 0) {
-                new LogInspection(log(), SnapshotFiles.newestIndex(snapshots())).run();
+            if (vote.term() > 0 || SegmentList.isIn(log())) {
+                var inspection = new LogInspection(log(), SnapshotFiles.newestIndex(snapshots()));
+                inspection.run();
+                segments = inspection.segments();
             }
             // The root may be a volume that is open to others.
             PrivateFiles.createDirectory(log());
@@ -56,6 +62,15 @@ public final class DataDirectory {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot open " + root, e);
         }
+    }
+
+    /**
+     * The log that {@link #open} has checked.
+     *
+     * @param segmentsAllowed whether no older program will have to read it
+     */
+    public RaftLog raftLog(BooleanSupplier segmentsAllowed, ConsensusObserver observer) {
+        return new RaftLog(log(), segments, segmentsAllowed, observer);
     }
 
     /** Adds to a failure which directory is damaged and what to do about it. */

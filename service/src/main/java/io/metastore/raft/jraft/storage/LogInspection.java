@@ -1,5 +1,6 @@
 package io.metastore.raft.jraft.storage;
 
+import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.codec.LogEntryDecoder;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +31,8 @@ import org.rocksdb.RocksIterator;
  * Reads the whole log before the library opens it, without changing anything. The library takes an
  * unreadable block for the end of the log, so after a disk fault a member would start without
  * entries that it has acknowledged. Checked are RocksDB's write-ahead log and manifest, the
- * checksums of its tables, the checksum of every entry, and that no entry is missing.
+ * checksums of its tables, the checksum of every entry, and that no entry is missing. A {@link
+ * SegmentLog} is read in the same way as at its start.
  */
 final class LogInspection {
     /** The library's column families, in the order in which it opens them. */
@@ -45,6 +48,7 @@ final class LogInspection {
     private final long snapshotIndex;
     private final LongConsumer progress;
     private final LogEntryDecoder decoder = CheckedEntryCodec.INSTANCE.decoder();
+    private @Nullable Segments segments;
 
     /**
      * @param snapshotIndex last index in the newest snapshot, 0 when there is none
@@ -62,7 +66,39 @@ final class LogInspection {
         this.progress = progress;
     }
 
+    /** What a start needs of a log in segments, so that it is read only once. */
+    record Segments(SegmentList list, List<LogEntry> configurations) {}
+
+    /** What {@link #run} has found; null for a log in the library's database. */
+    @Nullable Segments segments() {
+        return segments;
+    }
+
+    private LogRange checkSegments() throws IOException {
+        List<LogEntry> configurations = new ArrayList<>();
+        var entries = new AtomicLong();
+        SegmentList list =
+                SegmentLog.scan(
+                        directory,
+                        entry -> {
+                            if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
+                                configurations.add(entry);
+                            }
+                            if (entries.incrementAndGet() % ENTRIES_PER_REPORT == 0) {
+                                progress.accept(entries.get());
+                            }
+                        });
+        if (list.firstIndex() > snapshotIndex + 1) {
+            throw new CorruptLogException("entry " + (snapshotIndex + 1) + " is missing");
+        }
+        segments = new Segments(list, configurations);
+        return new LogRange(entries.get() == 0 ? 0 : list.endIndex() - 1, entries.get());
+    }
+
     LogRange run() throws IOException {
+        if (SegmentList.isIn(directory)) {
+            return checkSegments();
+        }
         checkCurrent();
         checkRecordFiles();
         try {

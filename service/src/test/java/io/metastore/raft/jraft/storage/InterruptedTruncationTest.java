@@ -9,7 +9,6 @@ import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
-import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.jraft.TestMember;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -46,7 +45,7 @@ final class InterruptedTruncationTest {
     void a_configuration_goes_together_with_its_entry() throws IOException {
         for (Path killed : killedDuring(log -> log.truncateSuffix(3))) {
             var configurations = new ConfigurationManager();
-            MeasuredLogStorage log = open(killed, configurations);
+            DatabaseLog log = open(killed, configurations);
             boolean discarded = log.getLastLogIndex() == 3;
             if (discarded) {
                 log.appendEntries(List.of(data(4, 2), data(5, 2)));
@@ -64,9 +63,9 @@ final class InterruptedTruncationTest {
     /**
      * Copies of a log with five entries, each with a longer part of what the change has written.
      */
-    private List<Path> killedDuring(Predicate<MeasuredLogStorage> change) throws IOException {
+    private List<Path> killedDuring(Predicate<DatabaseLog> change) throws IOException {
         Path alive = directory.resolve("alive");
-        MeasuredLogStorage log = open(alive, new ConfigurationManager());
+        DatabaseLog log = open(alive, new ConfigurationManager());
         log.appendEntries(List.of(voters(1), data(2, 1), data(3, 1), voters(4), data(5, 1)));
         Path before = copy(alive, "before");
         assertThat(change.test(log)).isTrue();
@@ -106,9 +105,8 @@ final class InterruptedTruncationTest {
         }
     }
 
-    private static MeasuredLogStorage open(Path path, ConfigurationManager configurations) {
-        var log =
-                new MeasuredLogStorage(path.toString(), new RaftOptions(), ConsensusObserver.NONE);
+    private static DatabaseLog open(Path path, ConfigurationManager configurations) {
+        var log = new DatabaseLog(path.toString(), new RaftOptions());
         var options = new LogStorageOptions();
         options.setGroupId(TestMember.GROUP);
         options.setConfigurationManager(configurations);

@@ -7,7 +7,6 @@ import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
-import com.alipay.sofa.jraft.option.RaftOptions;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.jraft.TestMember;
 import java.nio.ByteBuffer;
@@ -26,13 +25,11 @@ final class RecentEntriesTest {
     }
 
     @TempDir Path directory;
-    private MeasuredLogStorage log;
+    private RaftLog log;
 
     @BeforeEach
     void open() {
-        log =
-                new MeasuredLogStorage(
-                        directory.toString(), new RaftOptions(), ConsensusObserver.NONE);
+        log = new RaftLog(directory, null, () -> true, ConsensusObserver.NONE);
         var options = new LogStorageOptions();
         options.setGroupId(TestMember.GROUP);
         options.setConfigurationManager(new ConfigurationManager());

@@ -6,26 +6,21 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
-import io.metastore.raft.ConsensusObserver;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The library's log storage, which syncs each write. Reports the duration and size of each write,
- * and keeps the last entries in memory. A kill while entries are discarded leaves a sound log.
+ * The library's log storage in RocksDB, which syncs each write. A kill while entries are discarded
+ * leaves a sound log.
  */
-final class MeasuredLogStorage extends RocksDBLogStorage {
-    private final ConsensusObserver observer;
-    private final RecentEntries recent = new RecentEntries();
-
+final class DatabaseLog extends RocksDBLogStorage {
     /** Size of the entries in the current write. The library appends on one thread only. */
     private long writtenBytes;
 
-    MeasuredLogStorage(String path, RaftOptions options, ConsensusObserver observer) {
+    DatabaseLog(String path, RaftOptions options) {
         super(path, options);
-        this.observer = observer;
     }
 
     /**
@@ -57,16 +52,12 @@ final class MeasuredLogStorage extends RocksDBLogStorage {
         return entry != null && entry.getId().equals(configuration.getId());
     }
 
-    @Override
-    public int appendEntries(List<LogEntry> entries) {
+    /** Returns whether all were appended, and adds their size to a sum. */
+    boolean append(List<LogEntry> entries, LongAdder bytes) {
         writtenBytes = 0;
-        long start = System.nanoTime();
-        int appended = super.appendEntries(entries);
-        observer.logWritten(System.nanoTime() - start, writtenBytes);
-        if (appended > 0) {
-            recent.written(entries.subList(0, appended));
-        }
-        return appended;
+        int appended = appendEntries(entries);
+        bytes.add(writtenBytes);
+        return appended == entries.size();
     }
 
     @Override
@@ -74,24 +65,6 @@ final class MeasuredLogStorage extends RocksDBLogStorage {
             throws IOException, InterruptedException {
         writtenBytes += entry.length;
         return super.onDataAppend(index, entry, context);
-    }
-
-    @Override
-    public @Nullable LogEntry getEntry(long index) {
-        LogEntry entry = recent.get(index);
-        return entry != null ? entry : super.getEntry(index);
-    }
-
-    @Override
-    public boolean truncatePrefix(long firstIndexKept) {
-        recent.keep(firstIndexKept, Long.MAX_VALUE);
-        return super.truncatePrefix(firstIndexKept);
-    }
-
-    @Override
-    public boolean truncateSuffix(long lastIndexKept) {
-        recent.keep(0, lastIndexKept);
-        return super.truncateSuffix(lastIndexKept);
     }
 
     /**

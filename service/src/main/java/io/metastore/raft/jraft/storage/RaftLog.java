@@ -1,0 +1,247 @@
+package io.metastore.raft.jraft.storage;
+
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.conf.ConfigurationEntry;
+import com.alipay.sofa.jraft.entity.LogEntry;
+import com.alipay.sofa.jraft.option.LogStorageOptions;
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.storage.LogStorage;
+import io.metastore.log.LogLine;
+import io.metastore.raft.ConsensusObserver;
+import io.metastore.raft.CorruptLogException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member's log as the library sees it. It is in the library's RocksDB, which older programs can
+ * read, until the cluster allows a {@link SegmentLog}. The next append then moves it there. One
+ * thread of the library changes the log, any thread reads.
+ */
+public final class RaftLog implements LogStorage {
+    private static final Logger LOG = Logger.getLogger(RaftLog.class);
+
+    @FunctionalInterface
+    private interface Change {
+        void apply(SegmentLog log) throws IOException;
+    }
+
+    private final Path directory;
+    private final BooleanSupplier segmentsAllowed;
+    private final ConsensusObserver observer;
+    private final RecentEntries recent = new RecentEntries();
+    private final LongAdder writtenBytes = new LongAdder();
+    private final LogInspection.@Nullable Segments scanned;
+
+    /** Not used once there are segments. Readers hold the lock of this, so that it stays open. */
+    private final DatabaseLog database;
+
+    private volatile @Nullable SegmentLog segments;
+    private boolean databaseOpen;
+    private boolean moveTried;
+    private boolean failed;
+
+    /**
+     * @param scanned null if the log has no segments
+     */
+    RaftLog(
+            Path directory,
+            LogInspection.@Nullable Segments scanned,
+            BooleanSupplier segmentsAllowed,
+            ConsensusObserver observer) {
+        this.directory = directory;
+        this.scanned = scanned;
+        this.segmentsAllowed = segmentsAllowed;
+        this.observer = observer;
+        var options = new RaftOptions();
+        options.setSync(true);
+        options.setOpenStatistics(false);
+        this.database = new DatabaseLog(directory.toString(), options);
+    }
+
+    @Override
+    public synchronized boolean init(LogStorageOptions options) {
+        if (scanned == null) {
+            databaseOpen = true;
+            return database.init(options);
+        }
+        try {
+            segments =
+                    SegmentLog.open(
+                            directory,
+                            scanned.list(),
+                            SegmentLog.SEGMENT_BYTES,
+                            SegmentLog.Sync.DATA);
+            LogMove.removeDatabase(directory);
+        } catch (IOException e) {
+            return fail(e);
+        }
+        scanned.configurations()
+                .forEach(entry -> options.getConfigurationManager().add(configuration(entry)));
+        return true;
+    }
+
+    private static ConfigurationEntry configuration(LogEntry entry) {
+        return new ConfigurationEntry(
+                entry.getId(),
+                new Configuration(entry.getPeers(), entry.getLearners()),
+                entry.getOldPeers() == null
+                        ? new Configuration()
+                        : new Configuration(entry.getOldPeers(), entry.getOldLearners()));
+    }
+
+    /** The size of all entries that this process has appended. */
+    public long writtenBytes() {
+        return writtenBytes.sum();
+    }
+
+    @Override
+    public synchronized long getFirstLogIndex() {
+        SegmentLog log = segments;
+        return log == null ? database.getFirstLogIndex() : log.firstIndex();
+    }
+
+    /** The library expects 0 for a log without entries, wherever it continues. */
+    @Override
+    public synchronized long getLastLogIndex() {
+        SegmentLog log = segments;
+        if (log == null) {
+            return database.getLastLogIndex();
+        }
+        return log.endIndex() > log.firstIndex() ? log.endIndex() - 1 : 0;
+    }
+
+    /** The library stops the member if an entry that it expects is null. */
+    @Override
+    public @Nullable LogEntry getEntry(long index) {
+        LogEntry entry = recent.get(index);
+        try {
+            return entry != null ? entry : read(index);
+        } catch (IOException | CorruptLogException e) {
+            LOG.errorf("cannot read the log in %s: %s", directory, e);
+            return null;
+        }
+    }
+
+    private synchronized @Nullable LogEntry read(long index) throws IOException {
+        SegmentLog log = segments;
+        return log == null ? database.getEntry(index) : log.get(index);
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // the interface demands it
+    public long getTerm(long index) {
+        LogEntry entry = getEntry(index);
+        return entry == null ? 0 : entry.getId().getTerm();
+    }
+
+    @Override
+    public boolean appendEntry(LogEntry entry) {
+        return appendEntries(List.of(entry)) == 1;
+    }
+
+    @Override
+    public int appendEntries(List<LogEntry> entries) {
+        if (segments == null && !moveTried && segmentsAllowed.getAsBoolean()) {
+            moveTried = true;
+            moveToSegments();
+        }
+        long startNanos = System.nanoTime();
+        long before = writtenBytes();
+        boolean appended =
+                change(
+                        log -> writtenBytes.add(log.append(entries)),
+                        () -> database.append(entries, writtenBytes));
+        observer.logWritten(System.nanoTime() - startNanos, writtenBytes() - before);
+        if (!appended) {
+            return 0;
+        }
+        recent.written(entries);
+        return entries.size();
+    }
+
+    private void moveToSegments() {
+        try {
+            SegmentLog moved = LogMove.copy(database, directory);
+            synchronized (this) {
+                segments = moved;
+                closeDatabase();
+            }
+            LogMove.removeDatabase(directory);
+        } catch (IOException e) {
+            if (SegmentList.isIn(directory)) {
+                // The next start takes the segments, so the database must not get further entries.
+                fail(e);
+            } else {
+                LogLine.warn("the log keeps its old format until the next start: " + e).to(LOG);
+            }
+        }
+    }
+
+    @Override
+    public boolean truncatePrefix(long firstIndexKept) {
+        recent.keep(firstIndexKept, Long.MAX_VALUE);
+        return change(
+                log -> log.discardBefore(firstIndexKept),
+                () -> database.truncatePrefix(firstIndexKept));
+    }
+
+    @Override
+    public boolean truncateSuffix(long lastIndexKept) {
+        recent.keep(0, lastIndexKept);
+        return change(
+                log -> log.discardFrom(lastIndexKept + 1),
+                () -> database.truncateSuffix(lastIndexKept));
+    }
+
+    @Override
+    public boolean reset(long nextLogIndex) {
+        recent.keep(nextLogIndex, nextLogIndex - 1);
+        return change(log -> log.reset(nextLogIndex), () -> database.reset(nextLogIndex));
+    }
+
+    /** After a failure, nobody knows what the disk has. The library stops the member. */
+    private boolean change(Change ofSegments, BooleanSupplier ofDatabase) {
+        SegmentLog log = segments;
+        if (failed || log == null) {
+            return !failed && ofDatabase.getAsBoolean();
+        }
+        try {
+            ofSegments.apply(log);
+            return true;
+        } catch (IOException e) {
+            return fail(e);
+        }
+    }
+
+    private boolean fail(IOException cause) {
+        failed = true;
+        LOG.errorf("cannot write the log in %s: %s", directory, cause);
+        return false;
+    }
+
+    private void closeDatabase() {
+        if (databaseOpen) {
+            databaseOpen = false;
+            database.shutdown();
+        }
+    }
+
+    @Override
+    public synchronized void shutdown() {
+        closeDatabase();
+        failed = true;
+        SegmentLog log = segments;
+        try {
+            if (log != null) {
+                log.close();
+            }
+        } catch (IOException e) {
+            LOG.warnf("cannot close the log in %s: %s", directory, e);
+        }
+    }
+}
