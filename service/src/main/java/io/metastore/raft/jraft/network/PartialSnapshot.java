@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -135,7 +136,7 @@ final class PartialSnapshot implements Closeable {
             Files.move(path(file), target);
         }
         Files.delete(directory);
-        DirectoryTree.sync(directory.getParent());
+        DirectoryTree.sync(Objects.requireNonNull(directory.getParent()));
     }
 
     /** Keeps all that has been appended. */
