@@ -9,6 +9,8 @@ import io.metastore.log.ControlCharacters;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -29,8 +31,8 @@ public final class AgentStatus {
     private final long startMillis = System.currentTimeMillis();
     private final AtomicLong failures = new AtomicLong();
     private volatile SegmentHeader restorable = SegmentHeader.getDefaultInstance();
-    private String lastFailure = "";
-    private long lastFailureNanos;
+    private final Set<String> logged = new HashSet<>();
+    private long loggedSinceNanos = System.nanoTime();
 
     public AgentStatus(Console console, AgentSettings settings) {
         this.console = console;
@@ -49,9 +51,11 @@ public final class AgentStatus {
         String reason =
                 failure instanceof IOException file ? Reasons.of(file) : failure.getMessage();
         String message = "cannot %s: %s".formatted(doing, reason == null ? failure : reason);
-        if (!message.equals(lastFailure) || System.nanoTime() - lastFailureNanos > REPEAT_NANOS) {
-            lastFailure = message;
-            lastFailureNanos = System.nanoTime();
+        if (System.nanoTime() - loggedSinceNanos > REPEAT_NANOS) {
+            logged.clear();
+            loggedSinceNanos = System.nanoTime();
+        }
+        if (logged.add(message)) {
             log(message);
         }
     }
