@@ -139,19 +139,6 @@
 
   <profiles>
     <profile>
-      <!-- A native image, -Dnative; needs GraalVM. Not built by any test: docs/kubernetes.md. -->
-      <id>native</id>
-      <activation>
-        <property>
-          <name>native</name>
-        </property>
-      </activation>
-      <properties>
-        <quarkus.native.enabled>true</quarkus.native.enabled>
-        <quarkus.package.jar.enabled>false</quarkus.package.jar.enabled>
-      </properties>
-    </profile>
-    <profile>
       <!-- Against a real API server and controller manager, with real members for pods:
            -Pkubernetes -Dkube.programs=<directory> -Detcd.binary=<path> -De2e.release=<directory>;
            the service must be packaged. -->

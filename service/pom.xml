@@ -36,6 +36,11 @@
       <artifactId>quarkus-rest-jackson</artifactId>
     </dependency>
     <dependency>
+      <!-- Annotations that describe the REST resources (docs/adr/0035). -->
+      <groupId>org.eclipse.microprofile.openapi</groupId>
+      <artifactId>microprofile-openapi-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-smallrye-health</artifactId>
     </dependency>
@@ -136,6 +141,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Serves the REST resources in unit tests, without the rest of Quarkus. -->
+      <groupId>io.quarkus.resteasy.reactive</groupId>
+      <artifactId>resteasy-reactive-processor</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -195,6 +206,32 @@
               <goal>generate</goal>
             </goals>
           </execution>
+          <execution>
+            <!-- Base classes for our own gRPC services. Their messages and plain stubs are in api. -->
+            <id>mutiny-services</id>
+            <goals>
+              <goal>generate</goal>
+            </goals>
+            <configuration>
+              <sourceDirectories>
+                <sourceDirectory>../api/src/main/proto</sourceDirectory>
+              </sourceDirectories>
+              <includes>
+                <include>**/admin.proto</include>
+              </includes>
+              <javaEnabled>false</javaEnabled>
+              <incrementalCompilation>false</incrementalCompilation>
+              <outputDirectory>${project.build.directory}/generated-sources/mutiny</outputDirectory>
+              <jvmMavenPlugins>
+                <jvmMavenPlugin>
+                  <groupId>io.quarkus</groupId>
+                  <artifactId>quarkus-grpc-protoc-plugin</artifactId>
+                  <version>${quarkus.version}</version>
+                  <mainClass>io.quarkus.grpc.protoc.plugin.MutinyGrpcGenerator</mainClass>
+                </jvmMavenPlugin>
+              </jvmMavenPlugins>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -239,6 +276,46 @@
                 </artifactItem>
               </artifactItems>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- The test that starts Quarkus has a process of its own, so that no unit test meets its class loader. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+          <systemPropertyVariables>
+            <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- Describes the REST resources, and merges META-INF/openapi.yaml (docs/adr/0035). -->
+        <groupId>io.smallrye</groupId>
+        <artifactId>smallrye-open-api-maven-plugin</artifactId>
+        <version>4.2.4</version>
+        <configuration>
+          <outputDirectory>${project.build.outputDirectory}/rest</outputDirectory>
+          <outputFileTypeFilter>YAML</outputFileTypeFilter>
+          <scanners>JAX-RS</scanners>
+          <scanPackages>io.metastore.rest</scanPackages>
+          <scanDependenciesDisable>true</scanDependenciesDisable>
+          <operationIdStrategy>PACKAGE_CLASS_METHOD</operationIdStrategy>
+          <filter>io.metastore.rest.reference.GeneratedPaths</filter>
+          <systemPropertyVariables>
+            <mp.openapi.extensions.smallrye.defaultProduces>application/json</mp.openapi.extensions.smallrye.defaultProduces>
+            <mp.openapi.extensions.smallrye.defaultConsumes>application/json</mp.openapi.extensions.smallrye.defaultConsumes>
+            <mp.openapi.schema.com.google.protobuf.ByteString>{"name": "ByteString", "type": "string"}</mp.openapi.schema.com.google.protobuf.ByteString>
+          </systemPropertyVariables>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>generate-schema</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

@@ -3,7 +3,7 @@
 import {readFile} from 'node:fs/promises';
 import {repository} from './repository.js';
 
-const OPEN_API = await readFile(repository('service/src/main/resources/rest/openapi.yaml'), 'utf8');
+const OPEN_API = await readFile(repository('service/target/classes/rest/openapi.yaml'), 'utf8');
 
 /** Everything that the console may ask for: its own files, and what is documented for everybody. */
 const PATHS = [

@@ -45,6 +45,7 @@ final class ClientRoutes {
         // Among Quarkus' own routes, each bound to its path.
         http.mount(router); // /version, /health, /livez, /readyz, /v3, /v3beta
         ConsoleRoutes.mount(router, config.console()); // /console, and / for browsers
+        // Then Quarkus REST, at /api/v1, for the requests that rest.paths() hands over.
 
         // What nobody else has answered.
         var root = config.values().flag("enable-store-api") ? router.route() : router.route("/");

@@ -9,7 +9,11 @@ import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
 import io.metastore.rest.RestRoutes;
 import io.metastore.rest.RestSettings;
+import io.metastore.rest.exchange.Call;
+import io.metastore.rest.resource.Handover;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
+import io.quarkus.arc.Unremovable;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.HashSet;
@@ -24,8 +28,20 @@ final class RestProducer {
     @Produces
     @Singleton
     RestRoutes routes(
-            Node node, Callers callers, NodeConfig config, HttpMetrics metrics, MessageWork work) {
-        return new RestRoutes(node, callers, List.of(metrics, log(config)), settings(config), work);
+            Node node,
+            Callers callers,
+            NodeConfig config,
+            RestSettings settings,
+            HttpMetrics metrics,
+            MessageWork work) {
+        return new RestRoutes(node, callers, List.of(metrics, log(config)), settings, work);
+    }
+
+    /** For the parameters of resources. */
+    @Produces
+    @Unremovable
+    Call call(RoutingContext routing) {
+        return Handover.of(routing).call();
     }
 
     @Produces
@@ -44,6 +60,8 @@ final class RestProducer {
                         System::nanoTime));
     }
 
+    @Produces
+    @Singleton
     static RestSettings settings(NodeConfig config) {
         Set<String> hosts = new HashSet<>(config.values().list("host-whitelist"));
         config.urls().advertiseClient().stream()

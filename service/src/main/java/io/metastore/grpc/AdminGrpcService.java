@@ -1,10 +1,9 @@
 package io.metastore.grpc;
 
 import io.grpc.Status;
-import io.grpc.stub.StreamObserver;
-import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.FinishUpgradeResponse;
+import io.metastore.api.admin.MutinyAdminGrpc;
 import io.metastore.api.admin.UpgradeStatusRequest;
 import io.metastore.api.admin.UpgradeStatusResponse;
 import io.metastore.api.admin.VersionRequest;
@@ -13,12 +12,13 @@ import io.metastore.node.runtime.Failures;
 import io.metastore.node.upgrade.UpgradeRejectedException;
 import io.metastore.node.upgrade.UpgradeService;
 import io.quarkus.grpc.GrpcService;
+import io.smallrye.mutiny.Uni;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** {@code metastore.v1.Admin}. Event loop. */
+/** {@code metastore.v1.Admin}, and the model for further services of our own. Event loop. */
 @GrpcService
-public final class AdminGrpcService extends AdminGrpc.AdminImplBase {
+public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final Calls calls;
     private final UpgradeService upgrades;
 
@@ -28,22 +28,19 @@ public final class AdminGrpcService extends AdminGrpc.AdminImplBase {
     }
 
     @Override
-    public void version(VersionRequest request, StreamObserver<VersionResponse> observer) {
-        calls.unary(request, observer, upgrades::version);
+    public Uni<VersionResponse> version(VersionRequest request) {
+        return calls.unary(request, upgrades::version);
     }
 
     @Override
-    public void upgradeStatus(
-            UpgradeStatusRequest request, StreamObserver<UpgradeStatusResponse> observer) {
-        calls.unary(request, observer, upgrades::status);
+    public Uni<UpgradeStatusResponse> upgradeStatus(UpgradeStatusRequest request) {
+        return calls.unary(request, upgrades::status);
     }
 
     @Override
-    public void finishUpgrade(
-            FinishUpgradeRequest request, StreamObserver<FinishUpgradeResponse> observer) {
-        calls.unary(
+    public Uni<FinishUpgradeResponse> finishUpgrade(FinishUpgradeRequest request) {
+        return calls.unary(
                 request,
-                observer,
                 (finish, caller) ->
                         upgrades.finish(finish, caller)
                                 .exceptionallyCompose(AdminGrpcService::withStatus));

@@ -12,6 +12,7 @@ import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.UnavailableException;
 import io.metastore.node.runtime.Failures;
+import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +50,16 @@ final class Calls {
             StreamObserver<A> observer,
             BiFunction<Q, Caller, CompletionStage<A>> operation) {
         answer(observer, () -> client().call(caller -> operation.apply(request, caller)));
+    }
+
+    /** Runs a unary call of a Mutiny service. Must be called by the method of the service. */
+    <Q, A> Uni<A> unary(Q request, BiFunction<Q, Caller, CompletionStage<A>> operation) {
+        CompletionStage<A> response = client().call(caller -> operation.apply(request, caller));
+        // A client that leaves cancels only the copy.
+        return Uni.createFrom()
+                .completionStage(response.thenApply(result -> result))
+                .onFailure()
+                .transform(Calls::status);
     }
 
     /** Sends the result of an operation. */
@@ -94,15 +105,17 @@ final class Calls {
 
     /** Ends a call with an error and logs the error if it is unexpected. */
     static void fail(StreamObserver<?> observer, Throwable failure) {
+        observer.onError(status(failure));
+    }
+
+    private static StatusRuntimeException status(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof UnavailableException) {
-            observer.onError(
-                    Status.UNAVAILABLE.withDescription(cause.getMessage()).asRuntimeException());
-            return;
+            return Status.UNAVAILABLE.withDescription(cause.getMessage()).asRuntimeException();
         }
         if (!(cause instanceof EtcdException || cause instanceof StatusRuntimeException)) {
             LOG.error("unexpected failure of a call", cause);
         }
-        observer.onError(GrpcErrors.toStatusRuntimeException(cause));
+        return GrpcErrors.toStatusRuntimeException(cause);
     }
 }

@@ -5,10 +5,15 @@ import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.state.StateFigures;
-import io.metastore.rest.access.AccessRoutes;
+import io.metastore.rest.access.AuthenticationResource;
+import io.metastore.rest.access.RoleResource;
+import io.metastore.rest.access.UserResource;
 import io.metastore.rest.browse.BrowseRoutes;
-import io.metastore.rest.cluster.ClusterRoutes;
-import io.metastore.rest.cluster.SettingsEndpoint;
+import io.metastore.rest.cluster.AlarmResource;
+import io.metastore.rest.cluster.BackupReply;
+import io.metastore.rest.cluster.MaintenanceResource;
+import io.metastore.rest.cluster.MemberResource;
+import io.metastore.rest.cluster.StatusResource;
 import io.metastore.rest.events.EventEndpoints;
 import io.metastore.rest.events.EventLimits;
 import io.metastore.rest.key.KeyEndpoints;
@@ -19,12 +24,14 @@ import io.metastore.rest.lock.LockEndpoints;
 import io.metastore.rest.reference.OpenApi;
 import io.metastore.rest.reference.ProblemPages;
 import io.metastore.rest.reference.RootDocument;
+import io.metastore.rest.resource.ResourceRoutes;
+import io.metastore.rest.resource.Resources;
 import io.metastore.rest.routing.BrowserRules;
 import io.metastore.rest.routing.RequestObserver;
 import io.metastore.rest.routing.RestHandler;
 import io.metastore.rest.routing.Route;
 import io.metastore.rest.routing.RouteTable;
-import io.metastore.rest.session.SessionEndpoints;
+import io.metastore.rest.session.SessionResource;
 import io.metastore.rest.store.StoreEndpoints;
 import io.metastore.rest.txn.TxnEndpoints;
 import java.util.ArrayList;
@@ -33,6 +40,20 @@ import java.util.function.LongSupplier;
 
 /** All paths of the REST interface. */
 public final class RestRoutes {
+    /** What Quarkus REST serves. The other routes are in {@link #table}. */
+    static final List<Class<?>> RESOURCES =
+            List.of(
+                    AlarmResource.class,
+                    AuthenticationResource.class,
+                    MaintenanceResource.class,
+                    MemberResource.class,
+                    RoleResource.class,
+                    SessionResource.class,
+                    StatusResource.class,
+                    UserResource.class);
+
+    private static final int OK = 200;
+
     private static final List<String> ROOTS =
             List.of("/kv", "/api/v1", "/store", "/status", "/problems", "/q/openapi");
 
@@ -114,13 +135,14 @@ public final class RestRoutes {
         routes.add(Route.post("/api/v1/locks", locks::lock));
         routes.add(Route.delete("/api/v1/locks/{key}", locks::unlock));
         routes.addAll(BrowseRoutes.of(node.services().browsing()));
-        SessionEndpoints session = new SessionEndpoints(node.authentication());
-        routes.add(Route.get("/api/v1/session", session::get));
-        routes.add(Route.post("/api/v1/session", session::signIn).opened());
-        routes.add(Route.delete("/api/v1/session", session::signOut).opened());
-        routes.addAll(AccessRoutes.of(node.authentication().service()));
-        routes.addAll(ClusterRoutes.of(node));
-        routes.add(Route.get("/api/v1/settings", new SettingsEndpoint(settings.changed())::get));
+        RESOURCES.forEach(resource -> routes.addAll(ResourceRoutes.of(resource)));
+        StatusResource status = new StatusResource(node);
+        routes.add(
+                Route.get("/status", call -> Resources.reply(OK, status.getEnvelopedStatus(call))));
+        routes.add(
+                Route.get(
+                        "/api/v1/backup",
+                        call -> BackupReply.get(node.maintenance().backups(), call)));
         routes.add(Route.get("/problems", ProblemPages::list).opened());
         routes.add(Route.get("/problems/{code}", ProblemPages::get).opened());
         routes.add(Route.get("/q/openapi", OpenApi::get, "format").opened());
@@ -143,7 +165,7 @@ public final class RestRoutes {
     private static List<Route> store(String path, Node node) {
         KeyEndpoints keys = keyEndpoints(node, false);
         StoreEndpoints store =
-                new StoreEndpoints(keys, ClusterRoutes.members(node), node.services().cluster());
+                new StoreEndpoints(keys, new MemberResource(node), node.services().cluster());
         return List.of(
                 Route.get(path, keys::get).taking(KeyParameters.READ),
                 Route.put(path, keys::put).taking(KeyParameters.PUT),

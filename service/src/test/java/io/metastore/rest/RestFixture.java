@@ -57,7 +57,11 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
         var routes = new RestRoutes(node, node.services().callers(), List.of(), SETTINGS, WORK);
         http =
                 new HttpFixture(
-                        router -> router.route().handler(routes.paths()).handler(routes.root()));
+                        router -> {
+                            router.route().handler(routes.paths());
+                            router.route("/api/v1/*").handler(UnitResources.serve(node, SETTINGS));
+                            router.route().handler(routes.root());
+                        });
     }
 
     @Override

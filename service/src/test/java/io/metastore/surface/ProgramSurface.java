@@ -1,5 +1,6 @@
 package io.metastore.surface;
 
+import io.metastore.rest.reference.OpenApi;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -16,8 +17,7 @@ public final class ProgramSurface {
         var surface = new Surface();
         new SettingSurface(surface).addAll();
         new CommandSurface(surface).addAll();
-        new RestSurface(surface, YamlNode.read(repository.resolve(RestSurface.DESCRIPTION)))
-                .addAll();
+        new RestSurface(surface, YamlNode.parse(OpenApi.text())).addAll();
         new GrpcSurface(surface).addAll(repository.resolve("api/src/main/proto"));
         new ResourceSurface(surface).addAll(repository.resolve("deploy/crds"));
         return surface;

@@ -10,8 +10,6 @@ import java.util.Map;
  * description has the routes and parameters of the program.
  */
 final class RestSurface {
-    static final String DESCRIPTION = "service/src/main/resources/rest/openapi.yaml";
-
     private final Surface surface;
     private final JsonNode description;
     private final SchemaSurface requests;

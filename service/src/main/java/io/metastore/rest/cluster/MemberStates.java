@@ -1,90 +1,92 @@
 package io.metastore.rest.cluster;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.node.Node;
 import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.node.membership.MemberReport;
 import io.metastore.node.membership.MembershipController;
 import io.metastore.node.upgrade.UpgradeService;
-import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes how the members are, as far as this one knows. It asks them all the time anyway, so this
+ * Tells how the members are, as far as this one knows. It asks them all the time anyway, so this
  * costs no request. Any thread.
  */
 public final class MemberStates {
+    public record MemberWithState(
+            @JsonUnwrapped MemberEntry member,
+            @Schema(nullable = true, description = "Null if it does not respond.")
+                    @Nullable State state) {}
+
+    public record State(
+            String role,
+            @Schema(description = "The version of etcd that it implements.") String version,
+            long entriesBehind,
+            long dataBytes,
+            long dataBytesInUse,
+            long roundTripMicros,
+            Program program,
+            @Schema(description = "The level that it has applied.") int level) {}
+
+    @Schema(description = "A build of MetaStore. At level 0, version and commit are empty.")
+    public record Program(String version, String commit, int highestLevel) {
+        static Program of(VersionResponse known) {
+            var program = known.getProgram();
+            return new Program(
+                    program.getVersion(), program.getCommit(), program.getHighestLevel());
+        }
+    }
+
     private final MaintenanceService maintenance;
     private final MembershipController membership;
     private final UpgradeService upgrades;
 
-    public MemberStates(
-            MaintenanceService maintenance,
-            MembershipController membership,
-            UpgradeService upgrades) {
-        this.upgrades = upgrades;
-        this.maintenance = maintenance;
-        this.membership = membership;
+    MemberStates(Node node) {
+        maintenance = node.services().maintenance();
+        membership = node.membership();
+        upgrades = node.services().upgrades();
     }
 
-    /** Writes the field {@code state}; it is null if the member does not respond. */
-    void write(JsonGenerator json, Member member) throws IOException {
+    Stream<MemberWithState> of(List<Member> members) {
+        return members.stream()
+                .map(member -> new MemberWithState(MemberEntry.of(member), state(member)));
+    }
+
+    private @Nullable State state(Member member) {
         StatusResponse own = maintenance.status();
-        Optional<MemberReport> report =
+        MemberReport report =
                 own.getHeader().getMemberId() == member.getID()
-                        ? Optional.of(own(own))
-                        : membership.report(member.getID());
-        if (report.isEmpty()) {
-            json.writeNullField("state");
-            return;
+                        ? own(own)
+                        : membership.report(member.getID()).orElse(null);
+        if (report == null) {
+            return null;
         }
-        MemberReport state = report.get();
-        json.writeObjectFieldStart("state");
-        json.writeStringField("role", role(member, own.getLeader()));
-        json.writeStringField("version", state.version());
-        json.writeNumberField("entriesBehind", state.entriesBehind());
-        json.writeNumberField("dataBytes", state.dataBytes());
-        json.writeNumberField("dataBytesInUse", state.dataBytesInUse());
-        json.writeNumberField(
-                "roundTripMicros", TimeUnit.NANOSECONDS.toMicros(state.roundTripNanos()));
-        program(json, state.ownVersion());
-        json.writeEndObject();
+        return new State(
+                role(member.getIsLearner(), member.getID() == own.getLeader()),
+                report.version(),
+                report.entriesBehind(),
+                report.dataBytes(),
+                report.dataBytesInUse(),
+                TimeUnit.NANOSECONDS.toMicros(report.roundTripNanos()),
+                Program.of(report.ownVersion()),
+                report.ownVersion().getLevel());
     }
 
-    /** Writes the program of this member and the level that it has applied. */
-    void writeOwnProgram(JsonGenerator json) throws IOException {
-        program(json, upgrades.version());
-    }
-
-    /** Writes the level of the cluster, and that of the newest program among its members. */
-    void writeLevels(JsonGenerator json, List<Member> members) throws IOException {
-        Stream<VersionResponse> others =
-                members.stream()
-                        .flatMap(member -> membership.report(member.getID()).stream())
-                        .map(MemberReport::ownVersion);
-        int level = 0;
-        int target = 0;
-        for (VersionResponse known :
-                Stream.concat(Stream.of(upgrades.version()), others).toList()) {
-            level = Math.max(level, known.getLevel());
-            target = Math.max(target, known.getProgram().getHighestLevel());
-        }
-        json.writeNumberField("level", level);
-        json.writeNumberField("targetLevel", target);
-    }
-
-    private static void program(JsonGenerator json, VersionResponse version) throws IOException {
-        json.writeObjectFieldStart("program");
-        json.writeStringField("version", version.getProgram().getVersion());
-        json.writeStringField("commit", version.getProgram().getCommit());
-        json.writeNumberField("highestLevel", version.getProgram().getHighestLevel());
-        json.writeEndObject();
-        json.writeNumberField("level", version.getLevel());
+    /** The highest figure among the versions of this member and of those that respond. */
+    int highest(List<Member> members, ToIntFunction<VersionResponse> figure) {
+        return members.stream()
+                .flatMap(member -> membership.report(member.getID()).stream())
+                .map(MemberReport::ownVersion)
+                .mapToInt(figure)
+                .reduce(figure.applyAsInt(upgrades.version()), Math::max);
     }
 
     private MemberReport own(StatusResponse status) {
@@ -97,10 +99,10 @@ public final class MemberStates {
                 0);
     }
 
-    private static String role(Member member, long leader) {
-        if (member.getIsLearner()) {
+    static String role(boolean learner, boolean leader) {
+        if (learner) {
             return "learner";
         }
-        return member.getID() == leader ? "leader" : "follower";
+        return leader ? "leader" : "follower";
     }
 }

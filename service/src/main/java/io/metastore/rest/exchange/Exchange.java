@@ -3,6 +3,7 @@ package io.metastore.rest.exchange;
 import io.metastore.message.MessageWork;
 import io.metastore.message.VertxInternals;
 import io.netty.channel.EventLoop;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -11,6 +12,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +28,8 @@ public final class Exchange {
 
     private static final Pattern REQUEST_ID = Pattern.compile("[!-~]{1,128}");
 
+    private final RoutingContext routing;
+    private final Context context;
     private final HttpServerRequest request;
     private final EventLoop eventLoop;
     private final Target target;
@@ -34,17 +38,15 @@ public final class Exchange {
     private final MessageWork largeWork;
 
     /**
-     * @param context the context of the request
      * @param revision the present revision of the store
      * @param largeWork converts large bodies
      */
     public Exchange(
-            HttpServerRequest request,
-            Target target,
-            LongSupplier revision,
-            MessageWork largeWork) {
+            RoutingContext routing, Target target, LongSupplier revision, MessageWork largeWork) {
         this.largeWork = largeWork;
-        this.request = request;
+        this.routing = routing;
+        this.context = routing.vertx().getOrCreateContext();
+        this.request = routing.request();
         this.eventLoop = VertxInternals.channel(request).eventLoop();
         this.target = target;
         this.revision = revision;
@@ -53,6 +55,15 @@ public final class Exchange {
                 sent != null && REQUEST_ID.matcher(sent).matches()
                         ? sent
                         : Long.toHexString(ThreadLocalRandom.current().nextLong());
+    }
+
+    public RoutingContext routing() {
+        return routing;
+    }
+
+    /** Passes the request to the next route, in the context in which it arrived. */
+    public void passOn() {
+        context.runOnContext(now -> routing.next());
     }
 
     public HttpServerRequest request() {

@@ -72,7 +72,7 @@ public final class RestHandler implements Handler<RoutingContext> {
         }
         // Data that arrives before a handler is set must not be lost.
         request.pause();
-        Exchange exchange = new Exchange(request, target, member.revision(), member.largeWork());
+        Exchange exchange = new Exchange(routing, target, member.revision(), member.largeWork());
         CompletionStage<? extends Reply> reply;
         try {
             reply = answer(exchange);
@@ -112,15 +112,20 @@ public final class RestHandler implements Handler<RoutingContext> {
         long startNanos = System.nanoTime();
         HttpServerResponse response = exchange.request().response();
         observers.forEach(observer -> observer.began(route));
-        response.headersEndHandler(
-                written -> {
-                    long tookNanos = System.nanoTime() - startNanos;
-                    observers.forEach(observer -> observer.answered(exchange, route, tookNanos));
-                });
-        response.endHandler(
-                ended ->
-                        observers.forEach(
-                                observer -> observer.ended(route, response.getStatusCode())));
+        // Handlers on the response itself would be replaced by those of Quarkus REST.
+        exchange.routing()
+                .addHeadersEndHandler(
+                        written -> {
+                            long tookNanos = System.nanoTime() - startNanos;
+                            observers.forEach(
+                                    observer -> observer.answered(exchange, route, tookNanos));
+                        });
+        exchange.routing()
+                .addEndHandler(
+                        ended ->
+                                observers.forEach(
+                                        observer ->
+                                                observer.ended(route, response.getStatusCode())));
     }
 
     private static Reply options(String allowed) {

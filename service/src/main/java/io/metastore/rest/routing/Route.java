@@ -36,7 +36,7 @@ public record Route(
         return of(HttpMethod.DELETE, path, endpoint, Set.of(parameters));
     }
 
-    private static Route of(
+    public static Route of(
             HttpMethod method, String path, Endpoint endpoint, Set<String> parameters) {
         return new Route(method, PathTemplate.of(path), parameters, endpoint, false);
     }

@@ -1,14 +1,15 @@
 package io.metastore.rest.store;
 
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.api.etcdserverpb.MemberAddRequest;
 import io.metastore.node.membership.ClusterService;
-import io.metastore.rest.cluster.MemberEndpoints;
 import io.metastore.rest.cluster.MemberNames;
+import io.metastore.rest.cluster.MemberResource;
+import io.metastore.rest.cluster.MemberResource.NewMember;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.key.KeyEndpoints;
 import io.metastore.rest.problem.ProblemCode;
+import io.metastore.rest.resource.Resources;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -19,13 +20,15 @@ import java.util.concurrent.CompletionStage;
  * repeats the deletion of a key must never remove a member that has the same name. Event loop.
  */
 public final class StoreEndpoints {
+    private static final int OK = 200;
+    private static final int CREATED = 201;
     private static final List<String> KINDS = List.of("any", "key", "node");
 
     private final KeyEndpoints keys;
-    private final MemberEndpoints members;
+    private final MemberResource members;
     private final MemberNames names;
 
-    public StoreEndpoints(KeyEndpoints keys, MemberEndpoints members, ClusterService cluster) {
+    public StoreEndpoints(KeyEndpoints keys, MemberResource members, ClusterService cluster) {
         this.keys = keys;
         this.members = members;
         this.names = new MemberNames(cluster);
@@ -43,12 +46,10 @@ public final class StoreEndpoints {
                             return call.body();
                         })
                 .thenCompose(
-                        url ->
-                                members.add(
-                                        call,
-                                        MemberAddRequest.newBuilder()
-                                                .addPeerURLs(url.toStringUtf8().strip())
-                                                .build()));
+                        url -> {
+                            var member = new NewMember(List.of(url.toStringUtf8().strip()), false);
+                            return Resources.reply(CREATED, members.addMember(member, call));
+                        });
     }
 
     /** Deletes a key or removes a node. */
@@ -58,7 +59,7 @@ public final class StoreEndpoints {
             case "key" -> keys.delete(call);
             case "node" -> {
                 call.refuseConditions();
-                yield members.remove(call);
+                yield remove(call);
             }
             // Only a key has a revision, so a condition says that a key is meant.
             default ->
@@ -90,8 +91,12 @@ public final class StoreEndpoints {
                                         "there are a key and a member with this name; say"
                                                 + " kind=key or kind=node");
                             }
-                            return members.remove(call);
+                            return remove(call);
                         });
+    }
+
+    private CompletionStage<Reply> remove(Call call) {
+        return Resources.reply(OK, members.removeMember(name(call), call));
     }
 
     private static String name(Call call) {

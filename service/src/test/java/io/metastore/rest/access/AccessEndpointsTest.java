@@ -85,7 +85,24 @@ final class AccessEndpointsTest {
         assertThat(data(REST.get(USERS + "/-?name=..")).get("roles").get(0).asText())
                 .isEqualTo("..");
         assertThat(data(REST.get(USERS + "/-")).get("roles")).isEmpty();
+        assertThat(REST.get(USERS + "/-?name=").statusCode()).isEqualTo(404);
         assertThat(REST.get(USERS + "/alice?name=..").statusCode()).isEqualTo(400);
+    }
+
+    @Test
+    void a_name_reaches_its_resource_as_it_was_sent() throws Exception {
+        for (String name : List.of(".", "roles", "a;b", "%41", "a+b é")) {
+            add(USERS, name);
+        }
+
+        // Resolved, this path would delete the user "roles".
+        REST.send("DELETE", USERS + "/./roles?role=x", "");
+
+        List<String> found = new ArrayList<>();
+        for (String sent : List.of(".", "roles", "a;b", "%2541", "a+b%20%C3%A9")) {
+            found.add(data(REST.get(USERS + "/" + sent)).get("name").asText());
+        }
+        assertThat(found).containsExactly(".", "roles", "a;b", "%41", "a+b é");
     }
 
     private static HttpResponse<String> add(String path, String name) throws Exception {

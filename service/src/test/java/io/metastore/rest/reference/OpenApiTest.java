@@ -38,7 +38,7 @@ final class OpenApiTest {
 
     @Test
     void each_example_works() throws Exception {
-        for (Operation operation : Operation.all()) {
+        for (Operation operation : Operation.inOrderOfExamples()) {
             Operation.Body body = operation.exampleBody();
             var request =
                     REST.http()

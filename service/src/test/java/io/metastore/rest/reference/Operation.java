@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,6 +24,9 @@ record Operation(
         Map<String, Object> node,
         List<Map<String, Object>> parameters) {
     private static final Set<String> METHODS = Set.of("get", "put", "post", "delete");
+
+    /** Resources whose examples cannot succeed with one member and without authentication. */
+    private static final Set<Object> CONFLICTS = Set.of("signIn", "promoteMember", "removeMember");
 
     /** A request body and its type. */
     record Body(String type, String text) {}
@@ -45,6 +49,23 @@ record Operation(
                                                     }
                                                 }));
         return operations;
+    }
+
+    /**
+     * The resources are described in the order of the alphabet, but their examples need an order.
+     */
+    static List<Operation> inOrderOfExamples() {
+        return all().stream().sorted(Comparator.comparingInt(Operation::rank)).toList();
+    }
+
+    private int rank() {
+        if (!path.contains("{name}")) {
+            return 0;
+        }
+        if (!method.equals("delete")) {
+            return 1;
+        }
+        return path.endsWith("}") ? 3 : 2;
     }
 
     private static Operation of(
@@ -84,7 +105,7 @@ record Operation(
 
     /** The path with the examples of its parameters. */
     String examplePath() {
-        String filled = path;
+        String filled = path.replace("{name}", "app").replace("members/{id}", "members/m1");
         List<String> query = new ArrayList<>();
         for (Map<String, Object> parameter : parameters) {
             if (parameter.containsKey("example")) {
@@ -118,7 +139,8 @@ record Operation(
 
     /** The first status of the description, unless the example is one of a refusal. */
     int exampleStatus() {
-        Object status = node.get("x-example-status");
+        Object status =
+                CONFLICTS.contains(node.get("operationId")) ? 409 : node.get("x-example-status");
         return Integer.parseInt(
                 status != null
                         ? status.toString()

@@ -1,0 +1,148 @@
+package io.metastore.rest.cluster;
+
+import static io.metastore.rest.resource.Resources.uni;
+import static org.eclipse.microprofile.openapi.annotations.enums.ParameterIn.QUERY;
+
+import io.metastore.api.etcdserverpb.CompactionRequest;
+import io.metastore.api.etcdserverpb.DefragmentRequest;
+import io.metastore.api.etcdserverpb.StatusRequest;
+import io.metastore.node.Node;
+import io.metastore.node.access.RequestKind;
+import io.metastore.node.remote.RemoteMembers;
+import io.metastore.rest.RestSettings;
+import io.metastore.rest.exchange.Call;
+import io.metastore.rest.exchange.Parameters;
+import io.metastore.rest.problem.ProblemCode;
+import io.metastore.rest.resource.AtRevision;
+import io.metastore.rest.resource.Empty;
+import io.smallrye.mutiny.Uni;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirements;
+import org.jspecify.annotations.Nullable;
+
+/** Single operations on the cluster and on this member. Event loop. */
+@Path("")
+public final class MaintenanceResource {
+    @Schema(requiredProperties = "member", examples = "{\"member\": \"m1\"}")
+    public record NewLeader(@Schema(description = "A name or an id.") @Nullable String member) {}
+
+    @Schema(requiredProperties = "revision", examples = "{\"revision\": 2, \"physical\": true}")
+    public record Compaction(
+            @Schema(minimum = "1") long revision,
+            @Schema(description = "Whether to wait until they are gone.") boolean physical) {}
+
+    public record Compacted(long compactRevision) {}
+
+    public record PastRevision(long revision) {}
+
+    private final Node node;
+    private final MemberNames names;
+    private final RemoteMembers remote;
+    private final Map<String, String> changed;
+
+    public MaintenanceResource(Node node, RestSettings settings) {
+        this.node = node;
+        names = new MemberNames(node.services().cluster());
+        remote = node.services().remoteMembers();
+        changed = new TreeMap<>(settings.changed());
+    }
+
+    @POST
+    @Path("/leader")
+    @Operation(summary = "Makes another member the leader.")
+    public Uni<MemberEntry> moveLeader(NewLeader leader, @Context Call call) {
+        if (leader.member() == null) {
+            throw ProblemCode.INVALID_ARGUMENT.exception(
+                    "field \"member\" must be a name or an id");
+        }
+        return uni(names.find(leader.member(), call.caller()))
+                .call(member -> uni(remote.moveLeader(member.getID(), call.caller())))
+                .map(MemberEntry::of);
+    }
+
+    @POST
+    @Path("/compaction")
+    @Operation(summary = "Removes versions that newer ones have superseded before a revision.")
+    public Uni<AtRevision<Compacted>> compact(Compaction body, @Context Call call) {
+        var request =
+                CompactionRequest.newBuilder()
+                        .setRevision(body.revision())
+                        .setPhysical(body.physical());
+        return uni(node.services().compactions().compact(request.build(), call.caller()))
+                .map(done -> AtRevision.of(done.getHeader(), new Compacted(body.revision())));
+    }
+
+    @POST
+    @Path("/defragmentation")
+    @Operation(summary = "Returns the unused space of a member to the system.")
+    @Parameter(
+            name = "member",
+            in = QUERY,
+            description = "The name of the member or its id; without it, the one that is asked.",
+            example = "m1")
+    public Uni<Empty> defragment(@Context Call call) {
+        String member = call.parameters().text("member");
+        var request = DefragmentRequest.getDefaultInstance();
+        Uni<?> done =
+                member == null
+                        ? uni(
+                                node.maintenance()
+                                        .defragmentation()
+                                        .defragment(request, call.caller()))
+                        : uni(names.find(member, call.caller()))
+                                .chain(
+                                        found ->
+                                                uni(
+                                                        remote.defragment(
+                                                                found.getID(), call.caller())));
+        return done.replaceWith(new Empty());
+    }
+
+    @GET
+    @Path("/revision")
+    @SecurityRequirements
+    @Operation(
+            summary = "The revision that was current some time ago, to within ten seconds.",
+            description = "Each member only knows this since its start.")
+    @Parameter(
+            name = "ago",
+            in = QUERY,
+            description = "How long ago, such as 30s or 10m.",
+            schema = @Schema(type = SchemaType.STRING, defaultValue = "0s"),
+            example = "0s")
+    public Uni<PastRevision> getRevision(@Context Call call) {
+        call.caller().admit(RequestKind.STATUS);
+        long nanos = TimeUnit.SECONDS.toNanos(call.parameters().seconds("ago", 0));
+        var revision = node.maintenance().revisionTimes().ago(nanos);
+        if (revision.isEmpty()) {
+            throw Parameters.invalid(
+                    "ago",
+                    "is longer than this member remembers; it only knows the time since its start");
+        }
+        return Uni.createFrom().item(new PastRevision(revision.orElseThrow()));
+    }
+
+    /** No setting is a secret: passwords and keys are in files. */
+    @GET
+    @Path("/settings")
+    @Operation(
+            summary = "The settings of this member that do not have their defaults.",
+            description = "Only for the role root.")
+    public Uni<Map<String, String>> getSettings(@Context Call call) {
+        var request = StatusRequest.getDefaultInstance();
+        return uni(
+                call.caller()
+                        .administering(request, () -> CompletableFuture.completedFuture(changed)));
+    }
+}

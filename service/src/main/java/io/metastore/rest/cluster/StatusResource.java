@@ -1,0 +1,110 @@
+package io.metastore.rest.cluster;
+
+import static io.metastore.rest.resource.Resources.uni;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.metastore.api.admin.VersionResponse;
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.input.Ids;
+import io.metastore.node.Node;
+import io.metastore.rest.cluster.MemberStates.MemberWithState;
+import io.metastore.rest.cluster.MemberStates.Program;
+import io.metastore.rest.exchange.Call;
+import io.metastore.rest.resource.AtRevision;
+import io.smallrye.mutiny.Uni;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import java.util.List;
+import java.util.OptionalInt;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the cluster and this member. It responds without a leader, too. Event loop. */
+@Path("/status")
+public final class StatusResource {
+    public record Status(
+            boolean healthy,
+            List<String> errors,
+            long revision,
+            long compactRevision,
+            ClusterStatus cluster,
+            OwnStatus member) {}
+
+    @Schema(description = "While targetLevel is higher than level, an upgrade is not finished.")
+    public record ClusterStatus(
+            String id,
+            @Schema(nullable = true) @Nullable String leader,
+            long term,
+            List<MemberWithState> members,
+            int level,
+            int targetLevel) {}
+
+    public record OwnStatus(
+            String id,
+            String role,
+            String version,
+            long appliedIndex,
+            long committedIndex,
+            long dataBytes,
+            long dataBytesInUse,
+            long quotaBytes,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer historyPercent,
+            Program program,
+            int level) {}
+
+    private final Node node;
+    private final MemberStates states;
+
+    public StatusResource(Node node) {
+        this.node = node;
+        states = new MemberStates(node);
+    }
+
+    @GET
+    @Operation(summary = "The cluster and this member, as far as this member knows.")
+    public Uni<AtRevision<Status>> getEnvelopedStatus(@Context Call call) {
+        return uni(node.services().cluster().knownMembers(call.caller())).map(this::status);
+    }
+
+    private AtRevision<Status> status(List<Member> members) {
+        StatusResponse own = node.services().maintenance().status();
+        var cluster =
+                new ClusterStatus(
+                        Ids.text(own.getHeader().getClusterId()),
+                        own.getLeader() == 0 ? null : Ids.text(own.getLeader()),
+                        own.getRaftTerm(),
+                        states.of(members).toList(),
+                        states.highest(members, VersionResponse::getLevel),
+                        states.highest(members, known -> known.getProgram().getHighestLevel()));
+        return AtRevision.of(
+                own.getHeader(),
+                new Status(
+                        own.getErrorsCount() == 0,
+                        own.getErrorsList(),
+                        own.getHeader().getRevision(),
+                        Math.max(0, node.stateFigures().compactRevision()),
+                        cluster,
+                        member(own)));
+    }
+
+    private OwnStatus member(StatusResponse own) {
+        long id = own.getHeader().getMemberId();
+        OptionalInt history = node.maintenance().quotaWarning().historyPercent();
+        VersionResponse version = node.services().upgrades().version();
+        return new OwnStatus(
+                Ids.text(id),
+                MemberStates.role(own.getIsLearner(), own.getLeader() == id),
+                own.getVersion(),
+                own.getRaftAppliedIndex(),
+                own.getRaftIndex(),
+                own.getDbSize(),
+                own.getDbSizeInUse(),
+                own.getDbSizeQuota(),
+                history.isPresent() ? history.getAsInt() : null,
+                Program.of(version),
+                version.getLevel());
+    }
+}

@@ -1,0 +1,83 @@
+package io.metastore.rest.session;
+
+import static io.metastore.rest.resource.Resources.uni;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.etcdserverpb.AuthenticateRequest;
+import io.metastore.node.Node;
+import io.metastore.node.auth.Authentication;
+import io.metastore.rest.access.Granted;
+import io.metastore.rest.exchange.Call;
+import io.metastore.rest.resource.Empty;
+import io.smallrye.mutiny.Uni;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirements;
+import org.jspecify.annotations.Nullable;
+
+/** Signs browsers in and out. Event loop. */
+@Path("/session")
+public final class SessionResource {
+    public record Session(
+            @Schema(nullable = true) @Nullable String user,
+            boolean all,
+            List<String> roles,
+            List<Granted> permissions) {}
+
+    @Schema(
+            requiredProperties = {"name", "password"},
+            examples = "{\"name\": \"app\", \"password\": \"secret\"}")
+    public record SignIn(ByteString name, ByteString password) {}
+
+    private final Authentication authentication;
+
+    public SessionResource(Node node) {
+        authentication = node.authentication();
+    }
+
+    @GET
+    @Operation(summary = "As whom the client acts, and what it may do.")
+    public Uni<Session> getSession(@Context Call call) {
+        String name = call.caller().principal().user();
+        String user = name.isEmpty() ? null : name;
+        return uni(authentication.service().access(call.caller()))
+                .map(
+                        may ->
+                                new Session(
+                                        user,
+                                        may.all(),
+                                        may.roles(),
+                                        Granted.of(may.permissions())));
+    }
+
+    @POST
+    @SecurityRequirements
+    @Operation(summary = "Gives a browser a cookie for a name and a password.")
+    public Uni<Empty> signIn(SignIn body, @Context Call call) {
+        var request =
+                AuthenticateRequest.newBuilder()
+                        .setName(body.name().toStringUtf8())
+                        .setPassword(body.password().toStringUtf8());
+        return uni(authentication.signIn().authenticate(request.build(), call.caller()))
+                .map(response -> cookie(call, response.getToken()));
+    }
+
+    @DELETE
+    @SecurityRequirements
+    @Operation(summary = "Takes the cookie away.")
+    public Uni<Empty> signOut(@Context Call call) {
+        return Uni.createFrom().item(cookie(call, ""));
+    }
+
+    private static Empty cookie(Call call, String token) {
+        var request = call.exchange().request();
+        request.response().putHeader("Set-Cookie", SessionCookie.header(request, token));
+        return new Empty();
+    }
+}
