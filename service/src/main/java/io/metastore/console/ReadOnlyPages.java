@@ -1,6 +1,6 @@
 package io.metastore.console;
 
-import io.metastore.rest.session.SessionCookie;
+import io.metastore.rest.routing.SessionCookie;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;

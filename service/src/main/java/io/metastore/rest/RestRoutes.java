@@ -29,6 +29,7 @@ import io.metastore.rest.resource.Resources;
 import io.metastore.rest.routing.BrowserRules;
 import io.metastore.rest.routing.RequestObserver;
 import io.metastore.rest.routing.RestHandler;
+import io.metastore.rest.routing.RestSettings;
 import io.metastore.rest.routing.Route;
 import io.metastore.rest.routing.RouteTable;
 import io.metastore.rest.session.SessionResource;

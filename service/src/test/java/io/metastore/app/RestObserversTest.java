@@ -10,7 +10,7 @@ import io.metastore.message.MessageWork;
 import io.metastore.node.SoloMember;
 import io.metastore.node.kv.AmpleMemory;
 import io.metastore.rest.RestRoutes;
-import io.metastore.rest.RestSettings;
+import io.metastore.rest.routing.RestSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

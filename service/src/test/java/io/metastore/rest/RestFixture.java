@@ -9,6 +9,7 @@ import io.metastore.node.SoloMember;
 import io.metastore.node.kv.AmpleMemory;
 import io.metastore.rest.routing.BrowserRules;
 import io.metastore.rest.routing.RestHandler;
+import io.metastore.rest.routing.RestSettings;
 import io.metastore.rest.routing.Route;
 import io.metastore.rest.routing.RouteTable;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import io.metastore.node.Node;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.Handover;
 import io.metastore.rest.resource.Resources;
+import io.metastore.rest.routing.RestSettings;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;

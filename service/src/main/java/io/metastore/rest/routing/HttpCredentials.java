@@ -1,7 +1,6 @@
 package io.metastore.rest.routing;
 
 import io.metastore.node.access.Credentials;
-import io.metastore.rest.session.SessionCookie;
 import io.metastore.tls.CertificateNames;
 import io.vertx.core.http.HttpServerRequest;
 import javax.net.ssl.SSLSession;

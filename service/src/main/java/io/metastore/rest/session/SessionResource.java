@@ -9,6 +9,7 @@ import io.metastore.node.auth.Authentication;
 import io.metastore.rest.access.Granted;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.Empty;
+import io.metastore.rest.routing.SessionCookie;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;

@@ -2,6 +2,7 @@ package io.metastore.rest.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.rest.routing.SessionCookie;
 import io.metastore.tls.KeyFiles;
 import io.metastore.tls.issue.CertificateAuthority;
 import io.metastore.tls.issue.CertificateProfile;

@@ -1,4 +1,4 @@
-package io.metastore.rest;
+package io.metastore.rest.routing;
 
 import java.util.Map;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package io.metastore.rest.session;
+package io.metastore.rest.routing;
 
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.HttpMethod;
@@ -31,7 +31,7 @@ public final class SessionCookie {
     }
 
     /** The header that gives the browser a token, or takes it away if it is empty. */
-    static String header(HttpServerRequest request, String token) {
+    public static String header(HttpServerRequest request, String token) {
         return name(request)
                 + "="
                 + token
