@@ -60,7 +60,8 @@ record Operation(
 
     private int rank() {
         if (!path.contains("{name}")) {
-            return 0;
+            // The node that /store adds never starts, so the cluster is unhealthy afterwards.
+            return path.startsWith("/store") ? 4 : 0;
         }
         if (!method.equals("delete")) {
             return 1;
