@@ -1,12 +1,16 @@
 #!/usr/bin/env bash
 # A real Kubernetes API server keeps its objects in the store at the given client URLs.
 #
-# usage: acceptance.sh --endpoints URL[,URL...] [--restart-hook COMMAND] [--certificates DIRECTORY]
+# usage: acceptance.sh --endpoints URL[,URL...] [--restart-hook COMMAND] [--restore-hook COMMAND]
+#            [--certificates DIRECTORY]
 #
 # The hook is a shell command that ends the store, gracefully or not, starts it again on the same
 # data and the same URLs, and returns when it has been started. Without a hook only the API server
 # is restarted. For https URLs, the directory contains ca.crt, apiserver.crt and apiserver.key. The
 # scenario leaves its objects in the store; it can be run again on the same data.
+#
+# The restore hook gets a time in seconds since 1970 as one more word, and takes the store back to
+# it. With it, the store must not have the namespace "shop" yet.
 #
 # Prints one line for each step with its time. Ends with status 0, or with 1 after one sentence
 # that says what is wrong; then the directory with the logs stays and is named. Takes less than
@@ -23,16 +27,17 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 
 usage() {
     echo "usage: acceptance.sh --endpoints URL[,URL...] [--restart-hook COMMAND]" \
-        "[--certificates DIRECTORY]" >&2
+        "[--restore-hook COMMAND] [--certificates DIRECTORY]" >&2
     exit 2
 }
 
-endpoints='' hook='' certificates=()
+endpoints='' hook='' restore_hook='' certificates=()
 while [ $# -gt 0 ]; do
     [ $# -ge 2 ] || usage
     case $1 in
         --endpoints) endpoints=$2 ;;
         --restart-hook) hook=$2 ;;
+        --restore-hook) restore_hook=$2 ;;
         --certificates)
             certificates=(--etcd-cafile="$2/ca.crt" --etcd-certfile="$2/apiserver.crt" --etcd-keyfile="$2/apiserver.key")
             ;;
@@ -168,5 +173,13 @@ scenario direct
 apiserver_stop
 start "API server ready, compacting every 2 s" --watch-cache=false --etcd-compaction-interval=2s
 scenario compacted
+if [ -n "$restore_hook" ]; then
+    apiserver_stop
+    start "API server ready with its watch cache again"
+    scenario restore --hook "$restore_hook"
+    begin
+    [ "$(kubectl get configmaps -n shop -o name | wc -l)" -eq 5 ] || fail "kubectl get lacks restored objects"
+    done_with "kubectl get shows the restored objects"
+fi
 
 echo "passed in $SECONDS s"

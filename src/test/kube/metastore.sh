@@ -5,11 +5,13 @@
 #
 # With --tls, all connections are encrypted, and the API server and the members present
 # certificates. Ends with the status of acceptance.sh. The hook kills every member
-# at once with SIGKILL and starts them again on the same data and ports.
+# at once with SIGKILL and starts them again on the same data and ports. A continuous backup runs
+# all the time, and the cluster is restored from it at the end.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/../tools/store.sh"
+source "$here/backup.sh"
 
 tls=
 if [[ ${1:-} == --tls ]]; then
@@ -23,7 +25,7 @@ if (($# > 1)) || [[ ! $members =~ ^[1-9]$ ]]; then
 fi
 
 store_open
-flags=() access=()
+flags=() access=() agent=()
 if [[ $tls ]]; then
     store_scheme=https
     certificates=$store_directory/certificates
@@ -36,9 +38,11 @@ if [[ $tls ]]; then
         flags+=("--${kind}trusted-ca-file" "$certificates/ca.crt" "--${kind}client-cert-auth")
     done
     access=(--certificates "$certificates")
+    agent=(--cacert "$certificates/ca.crt" --cert "$certificates/apiserver.crt" --key "$certificates/apiserver.key")
 fi
 store_start metastore "$members" "${flags[@]}"
+backup_start --endpoints "$store_endpoints" "${agent[@]}"
 hook="set -e; source '$here/../tools/store.sh'; store_attach '$store_directory'"
-hook+="; store_kill; store_restart"
 "$here/acceptance.sh" --endpoints "$store_scheme://${store_endpoints//,/,$store_scheme://}" \
-    --restart-hook "$hook" "${access[@]}"
+    --restart-hook "$hook; store_kill; store_restart" \
+    --restore-hook "$hook; source '$here/backup.sh'; backup_restore" "${access[@]}"

@@ -6,6 +6,7 @@
     scenario.py … verify                     after a restart of the API server
     scenario.py … direct                     against an API server without watch cache
     scenario.py … compacted                  against one that compacts every two seconds
+    scenario.py … restore --hook COMMAND     objects are deleted, and the store is taken back
 
 Each step prints one line with its time. The first failure ends the program with status 1 and one
 sentence. What a later phase must find is kept in the state file.
@@ -24,6 +25,7 @@ import time
 import traceback
 
 import objects
+import story
 import watches
 from client import Api, Failure, Gone
 
@@ -149,6 +151,11 @@ class Scenario:
             step.note(f"watch resumed {follower.resumed} and listed {follower.listed} times")
         self._unchanged()
 
+    def restore(self, hook):
+        with Step("deleted objects restored to the second before, and seen by an open watch"):
+            story.tell(self.api, lambda second: self._run_hook(f"{hook} {second}"))
+        self._unchanged()
+
     def _run_hook(self, hook):
         """Runs it with its output in a file, which a store that it starts may keep open."""
         with open(self.hook_log, "w+", encoding="utf-8", errors="replace") as log:
@@ -157,7 +164,7 @@ class Scenario:
             if ended.returncode != 0:
                 log.seek(0)
                 last = " / ".join(log.read().strip().splitlines()[-3:])
-                raise Failure(f"the restart hook ended with {ended.returncode}: {last}")
+                raise Failure(f"the hook ended with {ended.returncode}: {last}")
 
     def _create_patiently(self, path, name):
         deadline = time.monotonic() + RECOVERY_SECONDS
@@ -249,7 +256,7 @@ def main():
         parser.add_argument(option, required=True)
     parser.add_argument("--seconds", type=int, required=True)
     parser.add_argument("--hook")
-    phases = ["fill", "restart", "verify", "direct", "compacted"]
+    phases = ["fill", "restart", "verify", "direct", "compacted", "restore"]
     parser.add_argument("phase", choices=phases)
     options = parser.parse_args()
     signal.signal(signal.SIGALRM, out_of_time)
@@ -261,7 +268,7 @@ def main():
             state = json.load(file)
     hook_log = os.path.join(os.path.dirname(options.state), "hook.log")
     scenario = Scenario(Api(options.server, options.pki), state, hook_log)
-    arguments = [options.hook] if options.phase == "restart" else []
+    arguments = [options.hook] if options.phase in ("restart", "restore") else []
     try:
         getattr(scenario, options.phase)(*arguments)
         scenario.remember_newest()
