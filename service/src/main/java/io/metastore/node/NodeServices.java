@@ -90,7 +90,7 @@ public final class NodeServices {
                         node.identity(),
                         node.cluster(),
                         node.stores.level(),
-                        new PeerRequestSender(node.consensus),
+                        node.consensus,
                         log.proposals());
     }
 

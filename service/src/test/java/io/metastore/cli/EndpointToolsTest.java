@@ -3,6 +3,7 @@ package io.metastore.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
+import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.cli.tool.ExitCode;
@@ -73,6 +74,27 @@ class EndpointToolsTest {
                     .contains("},\"MetaStore\":{\"version\":\"" + ThisProgram.version())
                     .endsWith("\"highestLevel\":%d,\"level\":%d}}]\n".formatted(level, level));
         }
+    }
+
+    @Test
+    void status_has_a_further_column_while_snapshots_are_on_their_way() {
+        var version = VersionResponse.newBuilder().setLevel(1);
+        version.addSnapshotsBuilder()
+                .setMemberId(0xa)
+                .setSending(true)
+                .setBytes(20_000)
+                .setTotalBytes(90_000);
+        version.addSnapshotsBuilder().setMemberId(0xb).setBytes(30_000);
+        member.version = version.build();
+
+        assertThat(run("status")).isZero();
+        assertThat(tool.out()).endsWith(", 1, to a: 20 kB of 90 kB; from b: 30 kB\n");
+        assertThat(run("status", "-w", "table")).isZero();
+        assertThat(tool.out()).containsPattern("LEVEL │ +SNAPSHOT TRANSFER ");
+        assertThat(run("status", "-w", "json")).isZero();
+        assertThat(tool.out())
+                .contains(
+                        "[{\"member\":\"a\",\"sending\":true,\"bytes\":20000,\"totalBytes\":90000},");
     }
 
     @Test

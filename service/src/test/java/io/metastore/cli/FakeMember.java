@@ -9,6 +9,9 @@ import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.metastore.api.EtcdError;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.VersionRequest;
+import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AlarmResponse;
@@ -61,6 +64,9 @@ final class FakeMember implements AutoCloseable {
     boolean keysOfOthers;
     @Nullable Status failure;
 
+    /** Null for a member that does not tell it. */
+    volatile @Nullable VersionResponse version;
+
     private final Server server;
     private final String scheme;
 
@@ -81,6 +87,7 @@ final class FakeMember implements AutoCloseable {
                             .addService(new Maintenance())
                             .addService(new Keys())
                             .addService(new Users())
+                            .addService(new Admin())
                             .intercept(new Tokens())
                             .build()
                             .start();
@@ -94,6 +101,18 @@ final class FakeMember implements AutoCloseable {
                         .addPeerURLs("http://127.0.0.1:26380")
                         .addClientURLs(endpoint())
                         .build());
+    }
+
+    private final class Admin extends AdminGrpc.AdminImplBase {
+        @Override
+        public void version(VersionRequest request, StreamObserver<VersionResponse> observer) {
+            if (version == null) {
+                super.version(request, observer);
+            } else {
+                observer.onNext(version);
+                observer.onCompleted();
+            }
+        }
     }
 
     String endpoint() {

@@ -8,6 +8,7 @@ import io.metastore.raft.NotLeaderException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
 import io.metastore.raft.Role;
+import io.metastore.raft.SnapshotTransfer;
 import io.metastore.raft.StateMachine;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Remembers what it is asked for; the test answers. */
 public final class FakeConsensus implements Consensus {
+    public List<SnapshotTransfer> transfers = List.of();
     public final List<CompletableFuture<Long>> barriers = new ArrayList<>();
     public final List<byte[]> proposed = new ArrayList<>();
     public int snapshots;
@@ -126,6 +128,11 @@ public final class FakeConsensus implements Consensus {
     @Override
     public void snapshot() {
         snapshots++;
+    }
+
+    @Override
+    public List<SnapshotTransfer> transfers() {
+        return transfers;
     }
 
     @Override

@@ -20,6 +20,8 @@ import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.replication.Proposals;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.peer.ProgressResponse;
+import io.metastore.raft.Consensus;
+import io.metastore.raft.SnapshotTransfer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +40,7 @@ public final class UpgradeService {
     private final Identity identity;
     private final ClusterView cluster;
     private final LevelStore level;
+    private final Consensus consensus;
     private final PeerRequestSender requests;
     private final Proposals proposals;
 
@@ -45,12 +48,13 @@ public final class UpgradeService {
             Identity identity,
             ClusterView cluster,
             LevelStore level,
-            PeerRequestSender requests,
+            Consensus consensus,
             Proposals proposals) {
         this.identity = identity;
         this.cluster = cluster;
         this.level = level;
-        this.requests = requests;
+        this.consensus = consensus;
+        this.requests = new PeerRequestSender(consensus);
         this.proposals = proposals;
     }
 
@@ -72,7 +76,19 @@ public final class UpgradeService {
         return caller.permitted(
                 request,
                 PermissionCheck::signedIn,
-                () -> CompletableFuture.completedFuture(version()));
+                () -> CompletableFuture.completedFuture(versionWithSnapshots()));
+    }
+
+    private VersionResponse versionWithSnapshots() {
+        var response = version().toBuilder();
+        for (SnapshotTransfer transfer : consensus.transfers()) {
+            response.addSnapshotsBuilder()
+                    .setMemberId(transfer.memberId())
+                    .setSending(transfer.sending())
+                    .setBytes(transfer.bytes())
+                    .setTotalBytes(transfer.totalBytes());
+        }
+        return response.build();
     }
 
     public CompletionStage<UpgradeStatusResponse> status(

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.FinishUpgradeResponse;
 import io.metastore.api.admin.MemberVersion;
+import io.metastore.api.admin.SnapshotProgress;
 import io.metastore.api.admin.UpgradeStatusRequest;
 import io.metastore.api.admin.UpgradeStatusResponse;
+import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.command.ClusterBootstrap;
@@ -19,8 +21,8 @@ import io.metastore.member.Identity;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterView;
-import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.peer.ProgressResponse;
+import io.metastore.raft.SnapshotTransfer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +68,7 @@ final class UpgradeServiceTest {
                 identity,
                 new ClusterView(identity, member.members),
                 member.stores.level(),
-                new PeerRequestSender(member.consensus),
+                member.consensus,
                 member.proposals);
     }
 
@@ -81,6 +83,23 @@ final class UpgradeServiceTest {
         member.applySent();
         assertThat(started).isCompleted();
         return member.stores.level().current();
+    }
+
+    @Test
+    void the_version_comes_with_the_snapshots_on_their_way() {
+        UpgradeService service = service(HIGHEST, JOINED, JOINED);
+        member.consensus.transfers = List.of(new SnapshotTransfer(2, true, 5, 9));
+
+        var version = service.version(VersionRequest.getDefaultInstance(), ROOT);
+
+        assertThat(version.toCompletableFuture().join().getSnapshotsList())
+                .containsExactly(
+                        SnapshotProgress.newBuilder()
+                                .setMemberId(2)
+                                .setSending(true)
+                                .setBytes(5)
+                                .setTotalBytes(9)
+                                .build());
     }
 
     @Test

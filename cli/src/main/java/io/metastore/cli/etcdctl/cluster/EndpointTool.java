@@ -3,6 +3,7 @@ package io.metastore.cli.etcdctl.cluster;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.SnapshotProgress;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.HashKVRequest;
@@ -15,6 +16,7 @@ import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.etcdctl.cluster.EndpointCommands.Report;
 import io.metastore.cli.etcdctl.cluster.EndpointHealthCommand.Health;
 import io.metastore.cli.etcdctl.output.GoJson;
+import io.metastore.cli.tool.ByteSize;
 import io.metastore.cli.tool.CommandGroup;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -53,7 +56,11 @@ public final class EndpointTool {
     /**
      * @param own empty if the member does not tell it
      */
-    private record Status(Report<StatusResponse> report, Optional<VersionResponse> own) {}
+    private record Status(Report<StatusResponse> report, Optional<VersionResponse> own) {
+        List<SnapshotProgress> snapshots() {
+            return own.map(VersionResponse::getSnapshotsList).orElse(List.of());
+        }
+    }
 
     private EndpointTool() {}
 
@@ -70,24 +77,32 @@ public final class EndpointTool {
                         + " index, database size, and errors.",
                 "The version is that of etcd's interface. The last two columns are MetaStore's own"
                         + " version and the level of the cluster; see metastore upgrade --help.",
+                "While a member sends or receives a snapshot, a further column shows the progress.",
                 ""
             },
             footer = {"", "Example:", "  metastore endpoint status --cluster -w table"})
     static int status(@Mixin ToolCall call, @Mixin Scope scope) {
         List<String> headings = new ArrayList<>(StatusLayout.LAYOUT.headings().subList(0, ERRORS));
         headings.addAll(List.of("errors", "metastore version", "level"));
-        var layout =
-                new Layout<Status>(
-                        headings, EndpointTool::cells, (status, lines) -> {}, EndpointTool::json);
         return show(
                 call,
                 scope,
-                layout,
+                all -> statusLayout(headings, all),
                 (endpoint, channel) -> {
                     var status =
                             maintenance(call, channel).status(StatusRequest.getDefaultInstance());
                     return new Status(new Report<>(endpoint, status), version(call, channel));
                 });
+    }
+
+    private static Layout<Status> statusLayout(List<String> usual, List<Status> all) {
+        boolean transfers = all.stream().anyMatch(status -> !status.snapshots().isEmpty());
+        List<String> headings = new ArrayList<>(usual);
+        if (transfers) {
+            headings.add("snapshot transfer");
+        }
+        return new Layout<>(
+                headings, one -> cells(one, transfers), (one, lines) -> {}, EndpointTool::json);
     }
 
     @Command(
@@ -141,14 +156,17 @@ public final class EndpointTool {
         return show(
                 call,
                 scope,
-                EndpointCommands.HASH,
+                all -> EndpointCommands.HASH,
                 (endpoint, channel) ->
                         new Report<>(endpoint, maintenance(call, channel).hashKV(request)));
     }
 
     /** Returns the exit code, which is a failure if any member did not respond. */
     private static <T> int show(
-            ToolCall call, Scope scope, Layout<T> layout, BiFunction<String, Channel, T> question) {
+            ToolCall call,
+            Scope scope,
+            Function<List<T>, Layout<T>> layout,
+            BiFunction<String, Channel, T> question) {
         List<T> reports = new ArrayList<>();
         List<String> failures = new ArrayList<>();
         call.askEach(
@@ -156,7 +174,7 @@ public final class EndpointTool {
                 (endpoint, channel) -> reports.add(question.apply(endpoint, channel)),
                 (endpoint, reason) -> failures.add(reason));
         failures.forEach(call.context().console()::error);
-        print(call, reports, layout);
+        print(call, reports, layout.apply(reports));
         return failures.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }
 
@@ -190,7 +208,7 @@ public final class EndpointTool {
         }
     }
 
-    private static List<String> cells(Status status) {
+    private static List<String> cells(Status status, boolean transfers) {
         StatusResponse response = status.report().response();
         List<String> cells =
                 new ArrayList<>(
@@ -201,7 +219,22 @@ public final class EndpointTool {
         cells.add(String.join("; ", response.getErrorsList()));
         cells.add(status.own().map(own -> own.getProgram().getVersion()).orElse(""));
         cells.add(status.own().map(own -> String.valueOf(own.getLevel())).orElse(""));
+        if (transfers) {
+            cells.add(
+                    String.join(
+                            "; ", status.snapshots().stream().map(EndpointTool::text).toList()));
+        }
         return cells;
+    }
+
+    private static String text(SnapshotProgress snapshot) {
+        long total = snapshot.getTotalBytes();
+        return "%s %x: %s%s"
+                .formatted(
+                        snapshot.getSending() ? "to" : "from",
+                        snapshot.getMemberId(),
+                        ByteSize.text(snapshot.getBytes()),
+                        total == 0 ? "" : " of " + ByteSize.text(total));
     }
 
     private static Map<String, @Nullable Object> json(Status status) {
@@ -221,6 +254,20 @@ public final class EndpointTool {
         fields.put("commit", version.getProgram().getCommit());
         fields.put("highestLevel", version.getProgram().getHighestLevel());
         fields.put("level", version.getLevel());
+        if (version.getSnapshotsCount() > 0) {
+            fields.put(
+                    "snapshots",
+                    version.getSnapshotsList().stream().map(EndpointTool::snapshotFields).toList());
+        }
+        return fields;
+    }
+
+    private static Map<String, Object> snapshotFields(SnapshotProgress snapshot) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("member", Long.toHexString(snapshot.getMemberId()));
+        fields.put("sending", snapshot.getSending());
+        fields.put("bytes", snapshot.getBytes());
+        fields.put("totalBytes", snapshot.getTotalBytes());
         return fields;
     }
 }
