@@ -54,9 +54,10 @@ test('a hidden page needs no connection, and has missed nothing when it is back'
   await rows(page, '/hidden/b').waitFor();
   await store.put('/hidden/c', '1');
   await rows(page, '/hidden/c').waitFor();
-  // Nobody knows when the changes were made that the page has not seen happen.
+  // The cluster knows when the changes were made that the page has not seen happen.
+  await page.locator('.change .time:not(:empty)').nth(2).waitFor();
   const times = await page.locator('.change .time').allTextContents();
-  assert.deepEqual(times.map(time => time !== ''), [true, false, false]);
+  assert.deepEqual(times.map(time => /\d:\d\d:\d\d/.test(time)), [true, true, true]);
 });
 
 test('changes are filtered, and saved as a file', async t => {

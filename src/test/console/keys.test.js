@@ -181,3 +181,14 @@ test('dialogs have no obstacles', async t => {
     await page.getByRole('dialog').waitFor({state: 'detached'});
   }
 });
+
+test('a time shows the keys of then, and says when their revision was made', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.put('/timed/a', '1');
+  await open('keys', '/timed/');
+  await page.getByText('More', {exact: true}).click();
+  await page.getByRole('button', {name: 'Revision and delimiter'}).click();
+  await page.getByLabel('Revision or time').fill('0s');
+  await page.keyboard.press('Enter');
+  await page.getByText(/^Revision [\d,]+ was made on .*\d:\d\d:\d\d/).waitFor();
+});

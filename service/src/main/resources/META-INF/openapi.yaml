@@ -47,6 +47,7 @@ paths:
       summary: The value of a key, as it was stored.
       parameters:
         - { $ref: "#/components/parameters/Revision" }
+        - { $ref: "#/components/parameters/At" }
         - { $ref: "#/components/parameters/MinRevision" }
         - { $ref: "#/components/parameters/Serializable" }
         - { $ref: "#/components/parameters/After" }
@@ -107,6 +108,7 @@ paths:
         - { $ref: "#/components/parameters/KeysOnly" }
         - { $ref: "#/components/parameters/Count" }
         - { $ref: "#/components/parameters/Revision" }
+        - { $ref: "#/components/parameters/At" }
         - { $ref: "#/components/parameters/MinRevision" }
         - { $ref: "#/components/parameters/Serializable" }
         - { $ref: "#/components/parameters/Encoding" }
@@ -164,6 +166,7 @@ paths:
       summary: A key with its value and versions.
       parameters:
         - { $ref: "#/components/parameters/Revision" }
+        - { $ref: "#/components/parameters/At" }
         - { $ref: "#/components/parameters/MinRevision" }
         - { $ref: "#/components/parameters/Serializable" }
         - { $ref: "#/components/parameters/After" }
@@ -232,6 +235,7 @@ paths:
         - { $ref: "#/components/parameters/KeysOnly" }
         - { $ref: "#/components/parameters/Count" }
         - { $ref: "#/components/parameters/Revision" }
+        - { $ref: "#/components/parameters/At" }
         - { $ref: "#/components/parameters/MinRevision" }
         - { $ref: "#/components/parameters/Serializable" }
         - { $ref: "#/components/parameters/Encoding" }
@@ -267,6 +271,7 @@ paths:
     get:
       operationId: getHistory
       summary: The versions of a key, newest first, also if it does not exist any more.
+      description: Each item has the `time` of its revision, if that has one.
       parameters:
         - { name: key, in: path, required: true, schema: { type: string }, example: app/limits }
         - name: before
@@ -286,10 +291,13 @@ paths:
     get:
       operationId: listChanges
       summary: The changes of all keys with a prefix, oldest first.
+      description: Each item has the `time` of its revision, if that has one.
       parameters:
+        - { $ref: "#/components/parameters/Since" }
+        - { $ref: "#/components/parameters/At" }
         - name: from
           in: query
-          required: true
+          description: The first revision. Needed unless there is `since`. Likewise, `at` replaces `to`.
           schema: { type: integer, minimum: 1 }
           example: 1
         - { name: to, in: query, schema: { type: integer, minimum: 0 } }
@@ -297,6 +305,23 @@ paths:
         - { $ref: "#/components/parameters/Prefix64" }
         - { $ref: "#/components/parameters/Values" }
         - { $ref: "#/components/parameters/Encoding" }
+        - { $ref: "#/components/parameters/Serializable" }
+      responses:
+        "200": { $ref: "#/components/responses/Enveloped" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/time:
+    get:
+      operationId: getTime
+      summary: A revision and the time at which it was made, found by its number or by a time.
+      description: The field `time` is absent if the revision has none.
+      parameters:
+        - { name: revision, in: query, schema: { type: integer, minimum: 1 }, example: 2 }
+        - { $ref: "#/components/parameters/At" }
+        - { $ref: "#/components/parameters/Since" }
+        - name: zone
+          in: query
+          description: The zone of a time that names none, such as Europe/Berlin.
+          schema: { type: string, default: UTC }
         - { $ref: "#/components/parameters/Serializable" }
       responses:
         "200": { $ref: "#/components/responses/Enveloped" }
@@ -314,6 +339,7 @@ paths:
         - { $ref: "#/components/parameters/Continue" }
         - { $ref: "#/components/parameters/Limit" }
         - { $ref: "#/components/parameters/Revision" }
+        - { $ref: "#/components/parameters/At" }
       responses:
         "200": { $ref: "#/components/responses/Enveloped" }
         default: { $ref: "#/components/responses/Problem" }
@@ -330,10 +356,10 @@ paths:
         - { $ref: "#/components/parameters/Start64" }
         - { $ref: "#/components/parameters/End" }
         - { $ref: "#/components/parameters/End64" }
+        - { $ref: "#/components/parameters/At" }
         - name: revision
           in: query
-          required: true
-          description: The revision to go back to.
+          description: The revision to go back to. Needed unless there is `at`.
           schema: { type: integer, minimum: 1 }
           example: 2
         - name: seen
@@ -429,6 +455,7 @@ paths:
         - { $ref: "#/components/parameters/Start64" }
         - { $ref: "#/components/parameters/End" }
         - { $ref: "#/components/parameters/End64" }
+        - { $ref: "#/components/parameters/Since" }
         - { name: startRevision, in: query, schema: { type: integer, minimum: 0 } }
         - { $ref: "#/components/parameters/PrevKv" }
         - { name: filter, in: query, schema: { enum: [all, put, delete] } }
@@ -613,6 +640,7 @@ paths:
       parameters:
         - { $ref: "#/components/parameters/StoreKey" }
         - { $ref: "#/components/parameters/Revision" }
+        - { $ref: "#/components/parameters/At" }
         - { $ref: "#/components/parameters/MinRevision" }
         - { $ref: "#/components/parameters/Serializable" }
         - { $ref: "#/components/parameters/After" }
@@ -723,6 +751,18 @@ components:
       in: query
       description: Reads the state at an earlier revision.
       schema: { type: integer, minimum: 0 }
+    At:
+      name: at
+      in: query
+      description: >-
+        Instead of a revision, the last one up to a time such as 2027-01-05T09:41:07Z, 09:41 (UTC) or 10m (ago).
+        The header Metastore-Time tells the time and the revision.
+      schema: { type: string }
+    Since:
+      name: since
+      in: query
+      description: Instead of a revision, the first one from a time on, which is written like `at`.
+      schema: { type: string }
     MinRevision:
       name: minRevision
       in: query

@@ -104,6 +104,11 @@ public final class Times {
                 + (offset.equals(ZoneOffset.UTC) ? " UTC" : " " + offset);
     }
 
+    /** A second since 1970 in RFC 3339, for texts of members, which know no zone of the user. */
+    public static String inUtc(long second) {
+        return Instant.ofEpochSecond(second).toString();
+    }
+
     /** Tells the user how a time was understood, and which revision it stands for. */
     public static String chosen(Instant time, ZoneId zone, long revision) {
         return "%s is revision %d".formatted(withZone(time, zone), revision);

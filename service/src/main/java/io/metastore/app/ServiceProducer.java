@@ -5,6 +5,7 @@ import io.metastore.node.access.Callers;
 import io.metastore.node.auth.AuthService;
 import io.metastore.node.auth.SignIn;
 import io.metastore.node.browse.BrowseService;
+import io.metastore.node.browse.TimeService;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.RepeatableWrites;
@@ -60,6 +61,12 @@ final class ServiceProducer {
     @Singleton
     BrowseService browsing(Node node) {
         return node.services().browsing();
+    }
+
+    @Produces
+    @Singleton
+    TimeService times(Node node) {
+        return node.services().times();
     }
 
     @Produces

@@ -8,7 +8,9 @@ import io.metastore.command.LevelRaise;
 import io.metastore.engine.WriteBatch;
 import io.metastore.level.Level;
 import io.metastore.member.MemberStore;
+import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.hash.RunningHash;
+import io.metastore.mvcc.row.MetaRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -64,12 +66,19 @@ public final class Applier {
                         headers,
                         prevKvWatched.getAsBoolean());
         context.leases().moveClock(entry.leaseClockMillis());
+        long before = MetaRows.revision(batch);
         List<Outcome> outcomes = new ArrayList<>(entry.commands().size());
         for (Command command : entry.commands()) {
             context.beginAnswer(answers.roomFor(outcomes.size()));
             Outcome outcome = outcome(command, context);
             outcomes.add(outcome);
             applied.accept(command, outcome);
+        }
+        if (stores.level().isAtLeast(Level.TIMES)) {
+            TimeWriter.record(batch, before, entry.unixSeconds());
+            if (context.isCompacted()) {
+                TimeWriter.compact(batch);
+            }
         }
         hashed.end();
         return new EntryResult(

@@ -17,12 +17,23 @@ import java.util.List;
  * @param sequence the number of the entry for this proposer. An entry with the same two numbers is
  *     a retry
  * @param leaseClockMillis the lease clock when the leader appended the entry
+ * @param unixSeconds the wall clock of the leader at that moment; 0 if it has not told it
  */
-public record Entry(long proposerId, long sequence, long leaseClockMillis, List<Command> commands) {
+public record Entry(
+        long proposerId,
+        long sequence,
+        long leaseClockMillis,
+        List<Command> commands,
+        long unixSeconds) {
     /** Size of the header: proposer, sequence and lease clock, eight bytes each, big-endian. */
     public static final int HEADER_BYTES = 3 * Long.BYTES;
 
     private static final int LEASE_CLOCK_OFFSET = 2 * Long.BYTES;
+
+    /** An entry without a wall clock. */
+    public Entry(long proposerId, long sequence, long leaseClockMillis, List<Command> commands) {
+        this(proposerId, sequence, leaseClockMillis, commands, 0);
+    }
 
     /**
      * Decodes an entry. The commands refer to {@code bytes} instead of copying them.
@@ -42,9 +53,14 @@ public record Entry(long proposerId, long sequence, long leaseClockMillis, List<
         body.enableAliasing(true);
         body.setRecursionLimit(CommandFields.NESTING_MAX);
         try {
-            List<Command> commands = CommandList.parseFrom(body).getCommandsList();
+            CommandList list = CommandList.parseFrom(body);
             CommandFields.requireKnown(CodedInputStream.newInstance(bytes, HEADER_BYTES, length));
-            return new Entry(header.getLong(), header.getLong(), header.getLong(), commands);
+            return new Entry(
+                    header.getLong(),
+                    header.getLong(),
+                    header.getLong(),
+                    list.getCommandsList(),
+                    list.getUnixSeconds());
         } catch (IOException e) {
             throw new IllegalStateException("log entry cannot be decoded", e);
         }
@@ -53,5 +69,14 @@ public record Entry(long proposerId, long sequence, long leaseClockMillis, List<
     /** Sets the lease clock of an encoded entry. The leader does this when it appends the entry. */
     public static void stamp(byte[] bytes, long leaseClockMillis) {
         ByteBuffer.wrap(bytes).putLong(LEASE_CLOCK_OFFSET, leaseClockMillis);
+    }
+
+    /** A copy of an encoded entry with the wall clock of the leader; for 0, the entry itself. */
+    public static byte[] timed(byte[] bytes, long unixSeconds) {
+        if (unixSeconds <= 0) {
+            return bytes;
+        }
+        byte[] field = CommandList.newBuilder().setUnixSeconds(unixSeconds).build().toByteArray();
+        return ByteBuffer.allocate(bytes.length + field.length).put(bytes).put(field).array();
     }
 }

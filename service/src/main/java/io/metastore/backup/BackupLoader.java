@@ -38,6 +38,10 @@ final class BackupLoader {
         loadLeases(database);
         attachKeys();
         loadAlarms(database);
+        inBatches(
+                database,
+                TimeBucket.NAME,
+                batch -> (key, value) -> TimeBucket.load(batch, key, value));
         for (String bucket : Buckets.AUTH) {
             inBatches(
                     database,

@@ -50,6 +50,7 @@ final class SnapshotRows implements BoltSource {
         writeMembers(rows);
         rows.bucket(Buckets.text(Buckets.MEMBERS_REMOVED));
         writeMeta(rows);
+        TimeBucket.write(snapshot, rows);
     }
 
     /** An alarm is a key without a value. Alarms sort by their serialized form. */

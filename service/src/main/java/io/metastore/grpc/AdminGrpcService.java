@@ -4,10 +4,15 @@ import io.grpc.Status;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.FinishUpgradeResponse;
 import io.metastore.api.admin.MutinyAdminGrpc;
+import io.metastore.api.admin.RevisionAtRequest;
+import io.metastore.api.admin.RevisionAtResponse;
+import io.metastore.api.admin.RevisionTimesRequest;
+import io.metastore.api.admin.RevisionTimesResponse;
 import io.metastore.api.admin.UpgradeStatusRequest;
 import io.metastore.api.admin.UpgradeStatusResponse;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
+import io.metastore.node.browse.TimeService;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.upgrade.UpgradeRejectedException;
 import io.metastore.node.upgrade.UpgradeService;
@@ -21,10 +26,12 @@ import java.util.concurrent.CompletionStage;
 public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final Calls calls;
     private final UpgradeService upgrades;
+    private final TimeService times;
 
-    AdminGrpcService(Calls calls, UpgradeService upgrades) {
+    AdminGrpcService(Calls calls, UpgradeService upgrades, TimeService times) {
         this.calls = calls;
         this.upgrades = upgrades;
+        this.times = times;
     }
 
     @Override
@@ -44,6 +51,16 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
                 (finish, caller) ->
                         upgrades.finish(finish, caller)
                                 .exceptionallyCompose(AdminGrpcService::withStatus));
+    }
+
+    @Override
+    public Uni<RevisionAtResponse> revisionAt(RevisionAtRequest request) {
+        return calls.unary(request, times::revisionAt);
+    }
+
+    @Override
+    public Uni<RevisionTimesResponse> revisionTimes(RevisionTimesRequest request) {
+        return calls.unary(request, times::timesOf);
     }
 
     private static <T> CompletionStage<T> withStatus(Throwable failure) {

@@ -18,7 +18,10 @@ public enum Level {
     LARGE_STORES(2),
 
     /** The Raft log is in files of MetaStore's own format instead of RocksDB. */
-    LOG_SEGMENTS(3);
+    LOG_SEGMENTS(3),
+
+    /** Entries carry the clock of the leader, and revisions have a time. */
+    TIMES(4, "metastore.CommandList.unix_seconds");
 
     /** The highest level that this program can run at. */
     public static final Level HIGHEST = values()[values().length - 1];

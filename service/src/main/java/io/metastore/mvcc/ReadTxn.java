@@ -161,6 +161,11 @@ public final class ReadTxn implements ReadView, AutoCloseable {
         return revisions.resolve(revision);
     }
 
+    /** When the revisions of this state were made. */
+    public TimeReader times() {
+        return new TimeReader(snapshot);
+    }
+
     View view() {
         return snapshot;
     }

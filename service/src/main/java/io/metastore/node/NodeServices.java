@@ -8,6 +8,7 @@ import io.metastore.node.admission.Admission;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.Restorer;
 import io.metastore.node.browse.StateReader;
+import io.metastore.node.browse.TimeService;
 import io.metastore.node.kv.KvReader;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.KvWriter;
@@ -38,6 +39,7 @@ public final class NodeServices {
     private final KvService kv;
     private final RepeatableWrites repeatableWrites;
     private final BrowseService browsing;
+    private final TimeService times;
     private final LeaseService leases;
     private final LeasePages leasePages;
     private final LockService locks;
@@ -63,6 +65,7 @@ public final class NodeServices {
                         node.stores.keys().history(),
                         new Restorer(kv, node.settings.kvLimits()),
                         node.environment.nanoTime());
+        times = new TimeService(reader, node.stores.level(), node.environment.wallMillis());
         leases = leases(node);
         leasePages = new LeasePages(reader, node.stores.engine(), log.leaseClock());
         LockEnvironment queues =
@@ -163,6 +166,11 @@ public final class NodeServices {
 
     public BrowseService browsing() {
         return browsing;
+    }
+
+    /** When revisions were made. */
+    public TimeService times() {
+        return times;
     }
 
     public LeaseService leases() {

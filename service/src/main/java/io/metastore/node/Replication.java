@@ -1,6 +1,7 @@
 package io.metastore.node;
 
 import io.metastore.level.CommandFields;
+import io.metastore.level.Level;
 import io.metastore.node.disk.DataDisks;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.LeaderDiskStatus;
@@ -16,6 +17,7 @@ import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.state.Stores;
 import io.metastore.raft.Consensus;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Connects a node to the log: everything that proposals and linearizable reads pass through.
@@ -49,7 +51,12 @@ record Replication(
                         List.of(settings.consensus().directory(), settings.stateDirectory()),
                         settings.space().diskReserveBytes());
         LeaderDiskStatus leaderDisk = new LeaderDiskStatus(environment.nanoTime());
-        LeaderLog log = new LeaderLog(consensus, leadership, clock, disk);
+        LongSupplier unixSeconds =
+                () ->
+                        stores.level().isAtLeast(Level.TIMES)
+                                ? environment.wallMillis().getAsLong() / 1000
+                                : 0;
+        LeaderLog log = new LeaderLog(consensus, leadership, clock, disk, unixSeconds);
         Proposals proposals =
                 new Proposals(
                         environment.randomLongs().getAsLong(),

@@ -9,6 +9,7 @@ import io.metastore.rest.access.AuthenticationResource;
 import io.metastore.rest.access.RoleResource;
 import io.metastore.rest.access.UserResource;
 import io.metastore.rest.browse.BrowseRoutes;
+import io.metastore.rest.browse.TimeEndpoints;
 import io.metastore.rest.cluster.AlarmResource;
 import io.metastore.rest.cluster.BackupReply;
 import io.metastore.rest.cluster.MaintenanceResource;
@@ -136,6 +137,7 @@ public final class RestRoutes {
         routes.add(Route.post("/api/v1/locks", locks::lock));
         routes.add(Route.delete("/api/v1/locks/{key}", locks::unlock));
         routes.addAll(BrowseRoutes.of(node.services().browsing()));
+        new TimeEndpoints(node.services().times()).addTo(routes);
         RESOURCES.forEach(resource -> routes.addAll(ResourceRoutes.of(resource)));
         StatusResource status = new StatusResource(node);
         routes.add(

@@ -4,6 +4,7 @@ import {fromEntry} from '../../parts/bytes.js';
 import {Badge, Button} from '../../parts/controls.js';
 import {Difference} from '../../parts/diff-view.js';
 import {KeyName} from '../../parts/key-name.js';
+import {timeText, useTime} from '../../parts/revision-time.js';
 import {State, useResource} from '../../parts/state.js';
 import {link} from '../../routes.js';
 import {isKubernetes} from '../key/read-key.js';
@@ -25,6 +26,8 @@ export function ChangeList({changes}) {
 /** A change that shows its difference when it is opened. */
 function Change({revision, at, event}) {
   const [open, setOpen] = useState(false);
+  const made = useTime(at > 0 ? 0 : revision);
+  const time = at || (made ? Date.parse(made) : 0);
   const key = fromEntry(event);
   const kind = event.type === 'delete' ? 'delete' : event.version === 1 ? 'create' : 'put';
   const tone = {delete: 'bad', create: 'good', put: 'quiet'}[kind];
@@ -32,7 +35,7 @@ function Change({revision, at, event}) {
     <button type="button" class="change" aria-expanded=${open} onClick=${() => setOpen(!open)}>
       <${Badge} tone=${tone}>${t(`changes.${kind}`)}<//>
       <${KeyName} bytes=${key} />
-      <span class="quiet time">${at > 0 && clock(at)}</span>
+      <span class="quiet time" title=${time ? timeText(time) : undefined}>${time > 0 && clock(time)}</span>
       <span class="numeric">${number(revision)}</span>
     </button>
     ${open && html`<div class="change-details">
@@ -42,7 +45,9 @@ function Change({revision, at, event}) {
   </li>`;
 }
 
-const clock = at => new Intl.DateTimeFormat(language, {timeStyle: 'medium'}).format(at);
+/** The time of today, or the date of another day. */
+const clock = at => new Intl.DateTimeFormat(language,
+  new Date(at).toDateString() === new Date().toDateString() ? {timeStyle: 'medium'} : {dateStyle: 'medium'}).format(at);
 
 function Details({event, keyBytes}) {
   const after = fromEntry(event, 'value');

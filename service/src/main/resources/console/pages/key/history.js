@@ -4,6 +4,7 @@ import {AsCommand} from '../../parts/command.js';
 import {Badge, Button} from '../../parts/controls.js';
 import {operands} from '../../parts/operands.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
+import {timeText} from '../../parts/revision-time.js';
 import {useShortcuts} from '../../parts/shortcuts.js';
 import {Empty, State} from '../../parts/state.js';
 import {argument} from '../keys/place.js';
@@ -42,7 +43,7 @@ export function History({entry, onChange}) {
 }
 
 function VersionButton({item, current, newest, onClick}) {
-  const {type, modRevision, version, valueBytes} = item;
+  const {type, modRevision, version, valueBytes, time} = item;
   return html`<button type="button" aria-current=${current ? 'true' : undefined} onClick=${onClick}>
     <strong>${number(modRevision)}</strong>
     ${type === 'delete'
@@ -50,5 +51,6 @@ function VersionButton({item, current, newest, onClick}) {
       : html`<span class="quiet">${t('key.versionNumber', {version})}</span>`}
     ${newest && type === 'put' && html`<${Badge} tone="accent">${t('key.current')}<//>`}
     <span class="numeric quiet">${type === 'put' && bytes(valueBytes)}</span>
+    <span class="quiet time">${time ? timeText(time) : t('key.noTime')}</span>
   </button>`;
 }

@@ -4,6 +4,7 @@ import {t} from '../../i18n/text.js';
 import {Button, Heading, Notice} from '../../parts/controls.js';
 import {Menu} from '../../parts/menu.js';
 import {useShortcuts} from '../../parts/shortcuts.js';
+import {RevisionTime} from '../../parts/revision-time.js';
 import {link} from '../../routes.js';
 import {Crumbs} from './crumbs.js';
 import {DeletePrefix} from './delete-prefix.js';
@@ -68,6 +69,7 @@ function itemsOf(place, opening) {
 /** Says that the list is not the present, and leads back. */
 function Past({place, onRestore}) {
   return html`<${Notice} title=${t('keys.past', {revision: place.revision})}>
+    <${RevisionTime} revision=${place.revision} />
     <div class="row">
       <a class="button" href=${addressOf(place, {revision: 0})}>${t('keys.now')}</a>
       ${mayCompare() && html`<${Button} onClick=${onRestore}>${t('keys.restore')}<//>`}

@@ -7,6 +7,7 @@ import {AsCommand} from '../../parts/command.js';
 import {Field} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {KeyName, nameText} from '../../parts/key-name.js';
+import {revisionOf, RevisionTime} from '../../parts/revision-time.js';
 import {argument} from './place.js';
 import {restore} from './restore-steps.js';
 
@@ -17,11 +18,13 @@ export function PutBack({place, onClose, onDone}) {
   const {prefix} = place;
   const [text, setText] = useState(place.revision ? String(place.revision) : '');
   const [plan, setPlan] = useState(null);
-  const revision = Number(text);
+  const given = text.trim();
   // A plan is for one revision.
   useEffect(() => setPlan(null), [text]);
   const look = async () => {
-    const found = {count: 0, deleted: 0, items: []};
+    // A time such as 10m moves on, so the plan keeps its revision.
+    const revision = await revisionOf(given);
+    const found = {revision, count: 0, deleted: 0, items: []};
     const {seen} = await restore({prefix}, {revision, dryRun: true}, items => {
       found.count += items.length;
       found.deleted += items.filter(({type}) => type === 'delete').length;
@@ -31,7 +34,7 @@ export function PutBack({place, onClose, onDone}) {
   };
   const write = async () => {
     let count = 0;
-    const {conflict} = await restore({prefix}, {revision, seen: plan.seen}, items => {
+    const {conflict} = await restore({prefix}, {revision: plan.revision, seen: plan.seen}, items => {
       count += items.length;
     });
     onDone?.();
@@ -43,15 +46,15 @@ export function PutBack({place, onClose, onDone}) {
   return html`<${Confirm} title=${t('keys.restore')} wide
       stay=${!plan}
       action=${plan ? t('keys.restoreAction', {count: plan.count}) : t('keys.restoreLook')}
-      disabled=${!/^[1-9]\d*$/.test(text) || (plan && (plan.count === 0 || !canWrite()))}
+      disabled=${/^0*$/.test(given) || (plan && (plan.count === 0 || !canWrite()))}
       onConfirm=${plan ? write : look} onClose=${onClose}>
-    <${Field} label=${t('keys.revision')} value=${text} onInput=${setText} inputmode="numeric"
-      autofocus hint=${t('keys.restoreHint')} />
-    ${plan && html`<${Plan} plan=${plan} />`}
+    <${Field} label=${t('keys.revision')} value=${text} onInput=${setText}
+      autofocus hint=${sentences(t('keys.timeHint'), t('keys.restoreHint'))} />
+    ${plan && html`<${RevisionTime} revision=${plan.revision} /><${Plan} plan=${plan} />`}
     ${plan && session.reason === 'console' && html`<p class="quiet">${t('health.readOnly.console')}</p>`}
     <${AsCommand} commands=${{
-      metastore: ['restore-keys', '--prefix', argument(prefix), '--rev', revision,
-        ...(plan ? [] : ['--dry-run'])],
+      metastore: ['restore-keys', '--prefix', argument(prefix),
+        ...(plan ? ['--rev', plan.revision] : [/^\d*$/.test(given) ? '--rev' : '--at', given || 0, '--dry-run'])],
     }} />
   <//>`;
 }

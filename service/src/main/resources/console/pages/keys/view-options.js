@@ -1,21 +1,21 @@
 import {html, useState} from '../../lib.js';
-import {t} from '../../i18n/text.js';
+import {sentences, t} from '../../i18n/text.js';
 import {Field} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {revisionOf} from '../../parts/revision-time.js';
 import {addressOf} from './place.js';
 
 /** Chooses an earlier revision and what divides keys into folders. */
 export function ViewOptions({place, onClose}) {
   const [revision, setRevision] = useState(place.revision ? String(place.revision) : '');
   const [delimiter, setDelimiter] = useState(place.delimiter);
-  const valid = /^\d*$/.test(revision.trim());
   const show = async () => {
-    location.hash = addressOf(place, {revision: Number(revision), delimiter});
+    location.hash = addressOf(place, {revision: await revisionOf(revision), delimiter});
   };
-  return html`<${Confirm} title=${t('keys.view')} action=${t('keys.show')} disabled=${!valid}
+  return html`<${Confirm} title=${t('keys.view')} action=${t('keys.show')}
       onConfirm=${show} onClose=${onClose}>
     <${Field} label=${t('keys.revision')} value=${revision} onInput=${setRevision}
-      inputmode="numeric" autofocus hint=${t('keys.revisionHint')} />
+      autofocus hint=${sentences(t('keys.timeHint'), t('keys.revisionHint'))} />
     <${Field} label=${t('keys.delimiter')} value=${delimiter} onInput=${setDelimiter}
       hint=${t('keys.delimiterHint')} />
   <//>`;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.metastore.alarm.AlarmStore;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
@@ -18,12 +19,16 @@ import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.lease.LeaseStore;
 import io.metastore.mvcc.CompactionState;
 import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.TimeReader;
+import io.metastore.mvcc.TimeWriter;
+import io.metastore.mvcc.WriteTxn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +65,37 @@ final class BackupRoundTripTest {
             unfinishedCompactions.add(compaction.scheduled() != compaction.finished());
         }
         assertThat(unfinishedCompactions).containsExactlyInAnyOrder(true, false);
+    }
+
+    @Test
+    void times_survive_and_do_not_pass_to_revisions_that_are_added_without_one() {
+        Engine engine = new MemoryEngine();
+        LongStream.rangeClosed(2, 300).forEach(revision -> putAt(engine, 1_000 + revision));
+        Path file = directory.resolve("file");
+        States.back(engine, file);
+
+        Engine loaded = States.load(file);
+        assertThat(new TimeReader(loaded).revisionAt(2_000, 2_000).getRevision()).isEqualTo(300);
+        RevisionBump.apply(loaded, 100);
+        putAt(loaded, 3_000);
+
+        var times = new TimeReader(loaded);
+        assertThat(LongStream.rangeClosed(2, 300)).allMatch(r -> times.secondOf(r) == 1_000 + r);
+        assertThat(times.secondOf(400)).isZero();
+        assertThat(times.secondOf(401)).isEqualTo(3_000);
+        assertThat(times.revisionAt(1_100, 3_000).getCompacted()).isTrue();
+    }
+
+    private static void putAt(Engine engine, long second) {
+        var store = new MvccStore(engine);
+        long before = store.revision();
+        try (WriteBatch batch = engine.begin()) {
+            WriteTxn txn = store.write(batch);
+            txn.put(ByteString.copyFromUtf8("a"), ByteString.EMPTY, 0);
+            txn.end();
+            TimeWriter.record(batch, before, second);
+            batch.commit();
+        }
     }
 
     @Test

@@ -32,6 +32,8 @@ class SimulationTest {
                     "elections",
                     "ends",
                     "retries",
+                    "revisions with a time",
+                    "revisions without a time",
                     "snapshots installed",
                     "COMMIT_FAILS",
                     "CRASH_AFTER_COMMIT",

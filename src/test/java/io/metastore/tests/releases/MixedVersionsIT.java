@@ -12,6 +12,7 @@ import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.FinishUpgradeResponse;
+import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.etcdserverpb.HashRequest;
 import io.metastore.api.etcdserverpb.MemberAddRequest;
@@ -31,6 +32,7 @@ import io.metastore.tests.faults.Observer;
 import io.metastore.tests.faults.SameState;
 import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -99,9 +101,27 @@ final class MixedVersionsIT {
         assertUsersAndLeases();
         SameState.assertSame(cluster.members(), first);
         Await.until("equal hashes of the whole state", STEP_MAX, this::hasOneStateHash);
+        assertTimesBeginWithTheFinish(first);
         if (Contents.level(cluster.client()) > releaseLevel) {
             assertThatTheReleaseRejectsItsDirectory(cluster.followers().get(0));
             assertThatTheReleaseCannotJoin();
+        }
+    }
+
+    private void assertTimesBeginWithTheFinish(long first) {
+        var request =
+                RevisionTimesRequest.newBuilder()
+                        .addRevisions(first)
+                        .addRevisions(cluster.client().revision())
+                        .build();
+        List<Long> seconds = cluster.client().admin().revisionTimes(request).getUnixSecondsList();
+        // Level 4 has brought the times.
+        assertThat(seconds.get(0) > 0).isEqualTo(releaseLevel >= 4);
+        assertThat(Instant.ofEpochSecond(seconds.get(1)))
+                .isBetween(Instant.now().minusSeconds(600), Instant.now());
+        for (Member member : cluster.members()) {
+            assertThat(member.client().admin().revisionTimes(request).getUnixSecondsList())
+                    .isEqualTo(seconds);
         }
     }
 

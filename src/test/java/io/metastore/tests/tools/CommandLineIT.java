@@ -6,6 +6,7 @@ import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
 import io.metastore.tests.client.Requests;
 import io.metastore.tests.cluster.Cluster;
+import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.io.IOException;
@@ -19,6 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 @OnCluster(members = 1, storages = Storage.MEMORY)
 final class CommandLineIT {
     private static final Duration TOOL_MAX = Duration.ofSeconds(60);
+
+    private static final String SHOWN_TIME = "\\d{4}-\\d\\d-\\d\\d [\\d:]{8} \\S+";
+    private static final String JSON_TIME = "\\d{4}-\\d\\d-\\d\\dT[\\d:]{8}Z";
 
     private final Cluster cluster;
 
@@ -56,7 +60,9 @@ final class CommandLineIT {
 
         Tool tool = run("batch", commands.toString());
 
-        assertThat(tool.out())
+        boolean etcd = cluster.setup().product() == Product.ETCD;
+        assertThat(tool.err().contains("this server has no times")).isEqualTo(etcd);
+        assertThat(tool.out().replaceAll(SHOWN_TIME, "T").replaceAll(JSON_TIME, "T"))
                 .isEqualTo(
                         """
                         OK
@@ -70,15 +76,15 @@ final class CommandLineIT {
                             1
                             2
                           x
-                        %1$10d  version 1  "three"
-                        %2$10d  version 2  "four five"
+                        %1$10d  %5$sversion 1  "three"
+                        %2$10d  %5$sversion 2  "four five"
                         {"prefix":"/cli/a/"}
                         {"key":"/cli/x","modRevision":%2$d,"version":2}
                         2
                         - /cli/a/1
                         - /cli/a/2
-                        {"type":"put","key":"/cli/a/1","modRevision":%3$d,"version":1,"value":"one"}
-                        {"type":"delete","key":"/cli/a/1","modRevision":%4$d}
+                        {"type":"put","key":"/cli/a/1","modRevision":%3$d,"version":1,"value":"one"%6$s}
+                        {"type":"delete","key":"/cli/a/1","modRevision":%4$d%6$s}
                         + /cli/a/1
                         + /cli/a/2
                         one
@@ -87,8 +93,26 @@ final class CommandLineIT {
                         {"key":"/cli/a/1","value":"one"}
                         cli
                         """
-                                .formatted(start + 3, start + 4, start + 1, start + 5));
+                                .formatted(
+                                        start + 3,
+                                        start + 4,
+                                        start + 1,
+                                        start + 5,
+                                        etcd ? "" : "T  ",
+                                        etcd ? "" : ",\"time\":\"T\""));
         assertThat(tool.exitCode()).as(tool.err()).isZero();
+    }
+
+    @Test
+    void a_time_becomes_a_revision_unless_the_server_is_etcd() {
+        put(cluster.client(), "/timed", "1");
+
+        Tool tool = run("get", "/timed", "--at=0s");
+
+        boolean etcd = cluster.setup().product() == Product.ETCD;
+        assertThat(tool.out()).isEqualTo(etcd ? "" : "/timed\n1\n");
+        assertThat(tool.err()).contains(etcd ? "this server has no times" : " is revision ");
+        assertThat(tool.exitCode()).isEqualTo(etcd ? 1 : 0);
     }
 
     @Test

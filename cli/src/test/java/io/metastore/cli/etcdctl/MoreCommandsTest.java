@@ -174,7 +174,9 @@ class MoreCommandsTest {
 
         assertThat(script.run("watch", "a", "--since", "1m")).isEqualTo(1);
         assertThat(script.err())
-                .isEqualTo(
+                .startsWith("no revision for ")
+                .hasLineCount(3)
+                .endsWith(
                         "cannot reach http://%s: %s".formatted(server.endpoint(), reason)
                                 + "Error: no member in --endpoints knows the revision of 1m ago."
                                 + " Use --rev.\n");

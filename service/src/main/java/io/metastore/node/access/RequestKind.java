@@ -1,6 +1,8 @@
 package io.metastore.node.access;
 
 import com.google.protobuf.Message;
+import io.metastore.api.admin.RevisionAtRequest;
+import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.api.admin.UpgradeStatusRequest;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.etcdserverpb.AlarmRequest;
@@ -50,6 +52,9 @@ public enum RequestKind {
                     Map.entry(MemberRemoveRequest.class, REPAIR),
                     Map.entry(MemberUpdateRequest.class, REPAIR),
                     Map.entry(MemberPromoteRequest.class, REPAIR),
+                    // Their reads ask for more unless they are serializable.
+                    Map.entry(RevisionAtRequest.class, LOCAL_READ),
+                    Map.entry(RevisionTimesRequest.class, LOCAL_READ),
                     Map.entry(SnapshotRequest.class, LOCAL_READ));
 
     /** The kind of a read of keys. */

@@ -77,8 +77,7 @@ public final class BrowseService {
                 (txn, room) -> {
                     // A client without permission to see the result must not cause the work.
                     ReadAccess.within(range, caller);
-                    return changes.read(
-                            request, txn.revision(), () -> ReadAccess.within(range, caller), room);
+                    return changes.read(request, txn, () -> ReadAccess.within(range, caller), room);
                 });
     }
 

@@ -5,6 +5,8 @@ import io.metastore.mvcc.Change;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryReader;
 import io.metastore.mvcc.HistoryRequest;
+import io.metastore.mvcc.ReadTxn;
+import io.metastore.mvcc.TimeReader;
 import io.metastore.mvcc.row.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,14 +24,16 @@ final class ChangeReader {
     }
 
     /**
-     * @param current the revision up to which changes are shown
+     * @param state the state up to which changes are shown
      * @param readable what the caller may read, asked after the changes have been read
      */
     Changes read(
             ChangesRequest request,
-            long current,
+            ReadTxn state,
             Supplier<ReadableKeys> readable,
             AnswerRoom room) {
+        long current = state.revision();
+        TimeReader times = state.times();
         long to = request.to() == 0 ? current : Math.min(request.to(), current);
         HistoryPage page =
                 history.read(
@@ -44,7 +48,7 @@ final class ChangeReader {
         List<KeyChange> shown = new ArrayList<>();
         for (Change change : page.changes()) {
             if (keys.contains(change.kv().getKey())) {
-                KeyChange entry = KeyChange.of(change, request.values());
+                KeyChange entry = KeyChange.of(change, request.values(), times);
                 room.take(entry.version().getSerializedSize() + AnswerRoom.VERSION_BYTES);
                 shown.add(entry);
             }

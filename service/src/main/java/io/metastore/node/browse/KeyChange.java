@@ -3,6 +3,7 @@ package io.metastore.node.browse;
 import io.metastore.api.mvccpb.Event.EventType;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.mvcc.Change;
+import io.metastore.mvcc.TimeReader;
 
 /**
  * A put or a deletion of a key.
@@ -11,11 +12,15 @@ import io.metastore.mvcc.Change;
  * @param version what was written, without the value unless the request asked for values. For a
  *     deletion: only the key and the revision of the deletion
  * @param valueBytes the size of the value
+ * @param unixSeconds when the change was made; 0 if its revision has no time
  */
-public record KeyChange(EventType type, KeyValue version, int valueBytes) {
-    static KeyChange of(Change change, boolean values) {
+public record KeyChange(EventType type, KeyValue version, int valueBytes, long unixSeconds) {
+    static KeyChange of(Change change, boolean values, TimeReader times) {
         KeyValue version = change.kv();
         return new KeyChange(
-                change.type(), ShownVersion.of(version, values), version.getValue().size());
+                change.type(),
+                ShownVersion.of(version, values),
+                version.getValue().size(),
+                times.secondOf(change.revision()));
     }
 }

@@ -7,6 +7,7 @@ import io.metastore.peer.EntryResponse;
 import io.metastore.raft.Consensus;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 
 /**
  * Appends entries to the log while this member leads: its own, and those that other members forward
@@ -20,19 +21,29 @@ public final class LeaderLog {
     private final Leadership leadership;
     private final LeaseClock clock;
     private final DiskSpace disk;
+    private final LongSupplier unixSeconds;
 
-    public LeaderLog(Consensus consensus, Leadership leadership, LeaseClock clock, DiskSpace disk) {
+    /**
+     * @param unixSeconds the wall clock for entries; 0 while the level of the cluster has none
+     */
+    public LeaderLog(
+            Consensus consensus,
+            Leadership leadership,
+            LeaseClock clock,
+            DiskSpace disk,
+            LongSupplier unixSeconds) {
         this.consensus = consensus;
         this.leadership = leadership;
         this.clock = clock;
         this.disk = disk;
+        this.unixSeconds = unixSeconds;
     }
 
     /** Appends an entry of this member. */
     CompletionStage<Void> append(byte[] entry) {
         Entry.stamp(entry, clock.nowMillis());
         disk.appended(entry.length);
-        return consensus.propose(entry);
+        return consensus.propose(Entry.timed(entry, unixSeconds.getAsLong()));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.node.browse.KeyChange;
 import io.metastore.node.browse.LevelEntry;
 import io.metastore.rest.json.EntryJson;
+import io.metastore.text.Times;
 import java.io.IOException;
 import java.util.List;
 
@@ -25,6 +26,7 @@ record ChangeJson(EntryJson entries) {
                 entries.fields(json, version);
                 json.writeNumberField("valueBytes", change.valueBytes());
             }
+            time(json, change.unixSeconds());
             json.writeEndObject();
         }
         json.writeEndArray();
@@ -39,6 +41,13 @@ record ChangeJson(EntryJson entries) {
             json.writeEndObject();
         }
         json.writeEndArray();
+    }
+
+    /** Writes nothing for a revision without a time. */
+    static void time(JsonGenerator json, long unixSeconds) throws IOException {
+        if (unixSeconds != 0) {
+            json.writeStringField("time", Times.inUtc(unixSeconds));
+        }
     }
 
     static long size(List<KeyChange> changes) {

@@ -55,6 +55,13 @@ public final class Parameters {
         return new Parameters(values);
     }
 
+    /** The same parameters and one more. */
+    public Parameters with(String name, long number) {
+        Map<String, ByteString> all = new HashMap<>(values);
+        all.put(name, ByteString.copyFromUtf8(Long.toString(number)));
+        return new Parameters(all);
+    }
+
     public boolean has(String name) {
         return values.containsKey(name);
     }

@@ -94,7 +94,7 @@ public final class BrowserRules {
                     .set(
                             "Access-Control-Expose-Headers",
                             "ETag, Idempotency-Replayed, Metastore-Create-Revision, Metastore-Lease, Metastore-Revision,"
-                                    + " Metastore-Version, Request-Id, Retry-After");
+                                    + " Metastore-Time, Metastore-Version, Request-Id, Retry-After");
         }
     }
 }

@@ -110,7 +110,7 @@ final class EntryRouterTest {
 
     private LeaderLog log(long memberId, DiskSpace disk) {
         return new LeaderLog(
-                consensus, leadership(memberId), new LeaseClock(timer::nanoTime, 0), disk);
+                consensus, leadership(memberId), new LeaseClock(timer::nanoTime, 0), disk, () -> 0);
     }
 
     /** Member 1 leads. */

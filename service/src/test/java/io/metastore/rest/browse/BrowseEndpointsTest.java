@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.metastore.rest.RestFixture;
 import java.net.http.HttpResponse;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,6 +27,31 @@ final class BrowseEndpointsTest {
         assertThat(next.at("/items/0/valueBytes").asInt()).isEqualTo(1);
         assertThat(next.at("/items/0").has("value")).isFalse();
         assertThat(REST.get("/api/v1/history/never").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void a_time_stands_for_a_revision() throws Exception {
+        long revision = revision(REST.put("/kv/t/a", "1"));
+        String time = data(REST.get("/api/v1/history/t/a")).at("/items/0/time").asText();
+        String before = Instant.parse(time).minusSeconds(1).toString();
+
+        var read = REST.get("/kv/t/a?at=" + time.replace("Z", "+00:00"));
+        assertThat(read.body()).isEqualTo("1");
+        assertThat(read.headers().firstValue("Metastore-Time"))
+                .contains(time + "; revision=" + revision);
+        assertThat(REST.get("/kv/t/a?at=" + before).statusCode()).isEqualTo(404);
+        assertThat(
+                        data(REST.get("/api/v1/changes?prefix=t/&since=" + time))
+                                .findValuesAsText("time"))
+                .containsExactly(time);
+        assertThat(data(REST.get("/api/v1/time?revision=" + revision)).get("time").asText())
+                .isEqualTo(time);
+        String local = "/api/v1/time?at=" + time.replace("Z", "");
+        assertThat(data(REST.get(local)).get("revision").asLong()).isEqualTo(revision);
+        assertThat(data(REST.get(local + "&zone=Asia/Tokyo")).get("revision").asLong()).isOne();
+        assertThat(REST.get(local + "&zone=Nowhere").body()).contains("must be a time zone");
+        assertThat(REST.get(local + "&revision=2").body()).contains("exclude each other");
+        assertThat(REST.get("/kv/t/a?at=soon").statusCode()).isEqualTo(400);
     }
 
     @Test

@@ -34,6 +34,7 @@ public final class CommitOrder {
     private final LeaseStore leases;
     private final Applier applier;
     private final KeyHistory keys = new KeyHistory();
+    private final TimeHistory times = new TimeHistory();
     private final LeaseHistory leaseHistory = new LeaseHistory();
 
     public CommitOrder(Scheduler scheduler, Bugs bugs) {
@@ -109,6 +110,7 @@ public final class CommitOrder {
                 scheduler.count("retries");
             }
             result.changes().forEach(keys::add);
+            times.applied(entry, engine, scheduler);
             leaseHistory.applied(scheduler.nowMillis(), engine, named(entry));
         }
         states.add(engine.snapshot());

@@ -11,9 +11,13 @@ import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Numbers;
+import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.kv.WatchStream;
 import io.metastore.cli.etcdctl.output.GoQuote;
 import io.metastore.cli.etcdctl.output.LineAnswer;
+import io.metastore.text.Times;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +31,7 @@ public final class HistoryCommand {
 
     private final Invocation call;
     private final ByteString key;
+    private boolean serverHasTimes = true;
 
     private HistoryCommand(Invocation call, ByteString key) {
         this.call = call;
@@ -39,20 +44,39 @@ public final class HistoryCommand {
                         "<key>",
                         "Lists the versions of a key since the last compaction, the oldest first.",
                         HistoryCommand::run)
-                .examples("history greeting", "get greeting --rev 7");
+                .with(
+                        TimeFlags.flag(TimeFlags.SINCE, "Only the changes from this time on"),
+                        TimeFlags.flag(TimeFlags.AT, "Only the changes up to this time"))
+                .examples(
+                        "history greeting", "history greeting --since 1h", "get greeting --rev 7");
     }
 
     private static int run(Invocation call) {
         List<String> words = call.arguments().words(count -> count == 1, "history needs one key");
         HistoryCommand history = new HistoryCommand(call, Numbers.bytes(words.get(0)));
-        long current = history.read(0).revision();
-        long first = history.follow(1, current);
+        long from = history.revisionOf(TimeFlags.SINCE, 0) + 1;
+        long to = history.revisionOf(TimeFlags.AT, history.read(0).revision());
+        long first = history.follow(from, to);
         if (first > 0) {
             // Before this revision, only the version that was current then is left.
-            history.read(first).version().ifPresent(history::show);
-            history.follow(first + 1, current);
+            history.show(
+                    history.read(first).version().stream()
+                            .map(version -> Event.newBuilder().setKv(version).build())
+                            .toList());
+            history.follow(first + 1, to);
         }
         return ExitCodes.OK;
+    }
+
+    private long revisionOf(String flag, long absent) {
+        if (!call.arguments().isGiven(flag)) {
+            return absent;
+        }
+        boolean since = flag.equals(TimeFlags.SINCE);
+        Instant time = TimeFlags.time(call, flag, since);
+        var found = TimeFlags.ask(call, time, false);
+        // The list begins with the last compaction anyway.
+        return since && found.getCompacted() ? absent : TimeFlags.chosen(call, time, found);
     }
 
     private record Read(long revision, Optional<KeyValue> version) {}
@@ -88,7 +112,10 @@ public final class HistoryCommand {
                 if (response.getCompactRevision() > 0) {
                     return response.getCompactRevision();
                 }
-                response.getEventsList().forEach(this::show);
+                show(
+                        response.getEventsList().stream()
+                                .filter(event -> event.getKv().getModRevision() <= to)
+                                .toList());
                 boolean created = response.getCreated();
                 if (!created && response.getHeader().getRevision() >= to) {
                     return 0;
@@ -97,25 +124,38 @@ public final class HistoryCommand {
         }
     }
 
-    private void show(Event event) {
-        if (event.getType() == Event.EventType.DELETE) {
-            show(event.getKv(), "delete", "deleted");
-        } else {
-            show(event.getKv());
+    private void show(List<Event> events) {
+        List<Long> revisions =
+                events.stream().map(event -> event.getKv().getModRevision()).toList();
+        Optional<List<Long>> seconds =
+                serverHasTimes ? TimeFlags.secondsOf(call, revisions) : Optional.empty();
+        if (serverHasTimes && seconds.isEmpty()) {
+            serverHasTimes = false;
+            call.terminal().note(TimeFlags.NO_TIMES);
+        }
+        for (int i = 0; i < events.size(); i++) {
+            show(events.get(i), seconds.isPresent() ? seconds.orElseThrow().get(i) : 0);
         }
     }
 
-    private void show(KeyValue version) {
-        String value = GoQuote.beginning(version.getValue(), SHOWN_BYTES_MAX);
-        show(version, "put", "version %d  %s".formatted(version.getVersion(), value));
-    }
-
-    private void show(KeyValue version, String type, String text) {
+    private void show(Event event, long second) {
+        KeyValue version = event.getKv();
+        boolean put = event.getType() == Event.EventType.PUT;
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        fields.put("type", type);
+        fields.put("type", put ? "put" : "delete");
         fields.putAll(LineAnswer.fields(version));
-        if (type.equals("put")) {
+        String text = "deleted";
+        if (put) {
             fields.put("value", version.getValue());
+            String value = GoQuote.beginning(version.getValue(), SHOWN_BYTES_MAX);
+            text = "version %d  %s".formatted(version.getVersion(), value);
+        }
+        if (second != 0) {
+            Instant time = Instant.ofEpochSecond(second);
+            fields.put("time", time.toString());
+            text = Times.show(time, ZoneId.systemDefault()) + "  " + text;
+        } else if (serverHasTimes) {
+            text = "(no time)  " + text;
         }
         String line = "%10d  %s".formatted(version.getModRevision(), text);
         call.print(new LineAnswer(line, ByteString.EMPTY, fields));

@@ -17,6 +17,7 @@ import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.kv.KeyRange;
+import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.output.GoQuote;
 import io.metastore.cli.etcdctl.output.LineAnswer;
 import java.util.List;
@@ -51,8 +52,12 @@ public final class RevisionCommands {
                         Flag.integer(
                                 "rev",
                                 0,
-                                "The revisions to compare. Give it once to compare with now."))
-                .examples("diff /config/ --rev 100", "diff /config/ --rev 100 --rev 120");
+                                "The revisions to compare. Give it once to compare with now."),
+                        TimeFlags.flag(TimeFlags.AT, "Instead of --rev, the times to compare"))
+                .examples(
+                        "diff /config/ --rev 100",
+                        "diff /config/ --rev 100 --rev 120",
+                        "diff /config/ --at 09:41");
     }
 
     public static Command restoreKeys() {
@@ -65,16 +70,20 @@ public final class RevisionCommands {
                 .with(
                         Flag.text("prefix", "", "The keys to restore."),
                         Flag.integer("rev", 0, "The revision to return to."),
+                        TimeFlags.flag(TimeFlags.AT, "Instead of --rev, the time to return to"),
                         Flag.bool("dry-run", "Only show what would change."),
                         Flag.bool("yes", "Delete newer keys without a question.").or('y'))
-                .examples("restore-keys --prefix /config/ --rev 100 --dry-run");
+                .examples(
+                        "restore-keys --prefix /config/ --rev 100 --dry-run",
+                        "restore-keys --prefix /config/ --at 09:41");
     }
 
     private static int compare(Invocation call) {
         String prefix = call.arguments().words(count -> count == 1, "diff needs one prefix").get(0);
-        List<Long> revisions = call.arguments().numbers("rev");
+        List<Long> revisions = TimeFlags.revisions(call, false);
         if (revisions.isEmpty() || revisions.size() > 2) {
-            throw CommandFailure.arguments("diff needs one or two revisions in --rev");
+            throw CommandFailure.arguments(
+                    "diff needs one or two revisions in --rev, or times in --at");
         }
         Differences differences =
                 new Differences(
@@ -101,10 +110,11 @@ public final class RevisionCommands {
     }
 
     private static int restore(Invocation call) {
-        if (!call.arguments().isGiven("prefix") || call.arguments().number("rev") <= 0) {
-            throw CommandFailure.arguments("restore-keys needs --prefix and --rev");
+        long revision = call.arguments().isGiven("prefix") ? TimeFlags.revision(call, false) : 0;
+        if (revision <= 0) {
+            throw CommandFailure.arguments("restore-keys needs --prefix and --rev or --at");
         }
-        Differences differences = undone(call, 0);
+        Differences differences = undone(call, revision, 0);
         if (call.arguments().isOn("dry-run")) {
             call.terminal().note(preview(call, differences).summary(true));
             return ExitCodes.OK;
@@ -117,7 +127,7 @@ public final class RevisionCommands {
             throw new CommandFailure(ExitCodes.ERROR, "nothing was changed");
         }
         // At the same revision, so that nothing changes that the user has not seen.
-        return restore(call, undone(call, differences.revision()), false);
+        return restore(call, undone(call, revision, differences.revision()), false);
     }
 
     /**
@@ -125,9 +135,9 @@ public final class RevisionCommands {
      *
      * @param to 0 for the current revision
      */
-    private static Differences undone(Invocation call, long to) {
+    private static Differences undone(Invocation call, long from, long to) {
         KeyRange range = KeyRange.prefix(Numbers.bytes(call.arguments().text("prefix")));
-        return new Differences(call.client(), range, call.arguments().number("rev"), to);
+        return new Differences(call.client(), range, from, to);
     }
 
     private static RestoreCount preview(Invocation call, Differences differences) {

@@ -173,6 +173,11 @@ public final class Arguments {
         return values.getOrDefault(flag, List.of()).stream().map(Long::parseLong).toList();
     }
 
+    /** The values of a flag that can be given several times. */
+    public List<String> texts(String flag) {
+        return List.copyOf(values.getOrDefault(flag, List.of()));
+    }
+
     public Duration duration(String flag) {
         return GoDuration.parse(text(flag));
     }

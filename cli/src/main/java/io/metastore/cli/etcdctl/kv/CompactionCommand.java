@@ -1,16 +1,24 @@
 package io.metastore.cli.etcdctl.kv;
 
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.EtcdError;
+import io.metastore.api.admin.RevisionAtResponse;
 import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.command.RpcErrors;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
+import io.metastore.text.Times;
+import java.time.Instant;
 
 /** Removes old versions. */
 public final class CompactionCommand {
+    private static final String KEEP = "keep";
+
     private CompactionCommand() {}
 
     public static Command command() {
@@ -19,11 +27,19 @@ public final class CompactionCommand {
                         "<revision>",
                         "Removes the versions that were superseded up to a revision.",
                         CompactionCommand::run)
-                .with(Flag.bool("physical", "Wait until the versions are removed from the disk."))
-                .examples("compaction 1000");
+                .with(
+                        Flag.bool("physical", "Wait until the versions are removed from the disk."),
+                        Flag.text(
+                                KEEP,
+                                "",
+                                "Instead of a revision, how much history to keep, such as 1h or 7d. Needs MetaStore."))
+                .examples("compaction 1000", "compaction --keep 1h");
     }
 
     private static int run(Invocation call) {
+        if (call.arguments().isGiven(KEEP)) {
+            return keep(call);
+        }
         String text =
                 call.arguments()
                         .words(count -> count == 1, "compaction command needs 1 argument")
@@ -34,6 +50,35 @@ public final class CompactionCommand {
         } catch (IllegalArgumentException wrong) {
             throw new CommandFailure(ExitCodes.ERROR, String.valueOf(wrong.getMessage()));
         }
+        return compact(call, revision);
+    }
+
+    /** Meant to be run regularly, so having nothing to do is no failure. */
+    private static int keep(Invocation call) {
+        call.arguments().words(count -> count == 0, "--keep and a revision exclude each other");
+        Instant time;
+        try {
+            time = Instant.now().minus(Times.duration(call.arguments().text(KEEP)));
+        } catch (IllegalArgumentException wrong) {
+            throw new CommandFailure(ExitCodes.ERROR, "--keep needs " + wrong.getMessage());
+        }
+        // The rest of that second is still to be kept.
+        time = time.minusSeconds(1);
+        RevisionAtResponse found = TimeFlags.ask(call, time, false);
+        try {
+            if (!found.getCompacted() && TimeFlags.chosen(call, time, found) > 1) {
+                return compact(call, found.getRevision());
+            }
+        } catch (StatusRuntimeException failure) {
+            if (!RpcErrors.message(failure).equals(EtcdError.COMPACTED.message())) {
+                throw failure;
+            }
+        }
+        call.terminal().note("nothing to compact: the history is no longer than that");
+        return ExitCodes.OK;
+    }
+
+    private static int compact(Invocation call, long revision) {
         CompactionRequest request =
                 CompactionRequest.newBuilder()
                         .setRevision(revision)

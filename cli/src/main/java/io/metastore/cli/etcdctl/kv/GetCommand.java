@@ -23,6 +23,7 @@ public final class GetCommand {
 
     public static Command command() {
         List<Flag> flags = new ArrayList<>(GetRequest.FLAGS);
+        flags.add(TimeFlags.flag(TimeFlags.AT, "Read the keys as they were at this time"));
         flags.add(Flag.bool("print-value-only", "Print values without their keys."));
         flags.add(Flag.bool("stream", "Receive the keys as a stream, for large results."));
         flags.add(Flag.bool("text", "Print text instead of base64 in JSON."));
@@ -38,6 +39,7 @@ public final class GetCommand {
                         "get greeting",
                         "get --prefix /config/ --keys-only",
                         "get greeting --rev 7 -w json --text",
+                        "get greeting --at 09:41",
                         "get logo -w raw > logo.png",
                         "get /registry/pods/default/web-0 --print-value-only --decode k8s",
                         "get a z --limit 10 --sort-by MODIFY --order DESCEND");
@@ -57,6 +59,8 @@ public final class GetCommand {
             throw Answer.unsupported("table");
         }
         UnaryOperator<RangeResponse> decoder = decoder(arguments.text("decode"));
+        long revision = TimeFlags.revision(call, request.getSerializable());
+        request = request.toBuilder().setRevision(revision).build();
         RangeResponse response =
                 arguments.isOn("stream")
                         ? streamed(call.client(), request)

@@ -1,28 +1,45 @@
 package io.metastore.cli.etcdctl.kv;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.RevisionAtResponse;
 import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.command.RpcErrors;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.tool.Reasons;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Asks members which revision was current some time ago. */
 final class PastRevision {
-    static final String SINCE = "since";
-
     private PastRevision() {}
 
     /**
-     * The revision at the time in {@code --since}.
+     * The revision before the time in {@code --since}. Where the cluster has no time, a member may
+     * still remember it roughly.
      *
      * @throws CommandFailure after a note for each member, if none knows it
      */
     static long of(Invocation call) {
-        long seconds = call.arguments().duration(SINCE).toSeconds();
-        List<String> reasons = new ArrayList<>();
+        Instant time = TimeFlags.time(call, TimeFlags.SINCE, true);
+        RevisionAtResponse found = ask(call, time);
+        if (found.getRevision() == 0) {
+            found =
+                    found.toBuilder()
+                            .setRevision(remembered(call, TimeFlags.unknown(time, found)))
+                            .build();
+        }
+        return TimeFlags.chosen(call, time, found);
+    }
+
+    static long remembered(Invocation call, String obstacle) {
+        Instant time = TimeFlags.time(call, TimeFlags.SINCE, false);
+        long seconds = Math.max(0, Duration.between(time, Instant.now()).toSeconds());
+        List<String> reasons = new ArrayList<>(List.of(obstacle));
         for (String endpoint : call.endpoints()) {
             try {
                 String page = call.page(endpoint, "/api/v1/revision?ago=" + seconds);
@@ -32,10 +49,20 @@ final class PastRevision {
                 reasons.add(Reasons.of(unknown));
             }
         }
+        String text = call.arguments().text(TimeFlags.SINCE);
         reasons.forEach(call.terminal()::note);
         throw new CommandFailure(
                 ExitCodes.ERROR,
-                "no member in --endpoints knows the revision of %s ago. Use --rev."
-                        .formatted(call.arguments().text(SINCE)));
+                "no member in --endpoints knows the revision of %s. Use --rev."
+                        .formatted(text.contains(":") ? text : text + " ago"));
+    }
+
+    private static RevisionAtResponse ask(Invocation call, Instant time) {
+        try {
+            // Like the watch, this needs no leader. A member that is behind lets it start earlier.
+            return TimeFlags.ask(call, time, true);
+        } catch (StatusRuntimeException failure) {
+            return RevisionAtResponse.newBuilder().setObstacle(RpcErrors.message(failure)).build();
+        }
     }
 }

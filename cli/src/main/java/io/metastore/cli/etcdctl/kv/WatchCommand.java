@@ -28,7 +28,7 @@ public final class WatchCommand {
         this.call = call;
         this.requests = requests;
         this.nextRevision =
-                call.arguments().isGiven(PastRevision.SINCE)
+                call.arguments().isGiven(TimeFlags.SINCE)
                         ? PastRevision.of(call) + 1
                         : requests.watcher().getStartRevision();
     }
@@ -36,11 +36,7 @@ public final class WatchCommand {
     public static Command command() {
         List<Flag> flags = new ArrayList<>(WatchRequests.FLAGS);
         flags.add(Flag.bool(DIFF, "Print the lines that are different."));
-        flags.add(
-                Flag.duration(
-                        PastRevision.SINCE,
-                        "0s",
-                        "Start with the changes of this time, such as 10m. Needs MetaStore."));
+        flags.add(TimeFlags.flag(TimeFlags.SINCE, "Start with the changes of this time"));
         return Command.of(
                         "watch",
                         "<key> [range_end] [-- command]",
@@ -58,7 +54,7 @@ public final class WatchCommand {
         if (call.arguments().isOn("interactive")) {
             return new InteractiveWatch(call).run();
         }
-        if (call.arguments().isGiven(PastRevision.SINCE) && call.arguments().isGiven("rev")) {
+        if (call.arguments().isGiven(TimeFlags.SINCE) && call.arguments().isGiven("rev")) {
             throw CommandFailure.arguments("--since and --rev exclude each other");
         }
         return new WatchCommand(

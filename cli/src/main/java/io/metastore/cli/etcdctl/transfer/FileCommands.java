@@ -9,6 +9,7 @@ import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
+import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.output.GoJson;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,9 +25,12 @@ public final class FileCommands {
                         "[prefix]",
                         "Prints all keys with a prefix as lines of JSON, at one revision.",
                         FileCommands::write)
-                .with(Flag.integer("rev", 0, "Export this revision instead of the current one."))
+                .with(
+                        Flag.integer("rev", 0, "Export this revision instead of the current one."),
+                        TimeFlags.flag(TimeFlags.AT, "Export the keys as they were at this time"))
                 .examples(
                         "export /config/ > config.json",
+                        "export /config/ --at 1h > old.json",
                         "export --backup s3://backups/prod --to-time 09:41 /config/");
     }
 
@@ -49,7 +53,8 @@ public final class FileCommands {
         List<String> words =
                 call.arguments().words(count -> count <= 1, "at most one prefix is allowed");
         KeyRange range = KeyRange.prefix(Numbers.bytes(words.isEmpty() ? "" : words.get(0)));
-        KeyPages keys = new KeyPages(call.client(), range, call.arguments().number("rev"), false);
+        long revision = TimeFlags.revision(call, false);
+        KeyPages keys = new KeyPages(call.client(), range, revision, false);
         long count = 0;
         while (keys.hasNext()) {
             KeyValue key = keys.next();

@@ -30,7 +30,7 @@ class PastRevisionTest {
         flags.addAll(WatchCommand.command().flags());
         Terminal terminal = Terminal.ofProcess(Map.of());
         try (var call = new Invocation("metastore", Arguments.parse(written, flags), terminal)) {
-            return PastRevision.of(call);
+            return PastRevision.remembered(call, "the cluster has no times");
         }
     }
 

@@ -1,0 +1,131 @@
+package io.metastore.cli.etcdctl.kv;
+
+import com.google.common.collect.Lists;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.RevisionAtRequest;
+import io.metastore.api.admin.RevisionAtResponse;
+import io.metastore.api.admin.RevisionTimesRequest;
+import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
+import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.text.Times;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Turns the times in flags into revisions, and revisions into times. */
+public final class TimeFlags {
+    public static final String AT = "at";
+    public static final String SINCE = "since";
+    public static final String NO_TIMES =
+            "this server has no times of revisions: it is etcd or an earlier MetaStore";
+
+    private static final int REVISIONS_MAX = 1_000;
+
+    private TimeFlags() {}
+
+    /** A flag with a time. Its help goes on with examples. */
+    public static Flag flag(String name, String help) {
+        return Flag.text(name, "", help + ", such as " + Times.EXAMPLES + ". Needs MetaStore.");
+    }
+
+    /** The revision in {@code --rev}, or that of the time in {@code --at}; 0 without both. */
+    public static long revision(Invocation call, boolean serializable) {
+        List<Long> revisions = revisions(call, serializable);
+        return revisions.isEmpty() ? 0 : revisions.get(revisions.size() - 1);
+    }
+
+    /** All revisions in {@code --rev}, or those of all times in {@code --at}. */
+    public static List<Long> revisions(Invocation call, boolean serializable) {
+        if (!call.arguments().isGiven(AT)) {
+            return call.arguments().numbers("rev");
+        }
+        if (call.arguments().isGiven("rev")) {
+            throw CommandFailure.arguments("--at and --rev exclude each other");
+        }
+        return call.arguments().texts(AT).stream()
+                .map(text -> parse(AT, text))
+                .map(time -> chosen(call, time, ask(call, time, serializable)))
+                .toList();
+    }
+
+    /**
+     * Reads the time in a flag.
+     *
+     * @param earlier whether to return the second before, whose revision precedes all changes of
+     *     that time
+     */
+    public static Instant time(Invocation call, String flag, boolean earlier) {
+        return parse(flag, call.arguments().text(flag)).minusSeconds(earlier ? 1 : 0);
+    }
+
+    private static Instant parse(String flag, String text) {
+        try {
+            return Times.parse(text, Clock.system(ZoneId.systemDefault()));
+        } catch (IllegalArgumentException wrong) {
+            throw new CommandFailure(ExitCodes.ERROR, "--" + flag + ": " + wrong.getMessage());
+        }
+    }
+
+    /** Asks for the revision at the end of a second. */
+    public static RevisionAtResponse ask(Invocation call, Instant time, boolean serializable) {
+        var request =
+                RevisionAtRequest.newBuilder()
+                        .setUnixSeconds(time.getEpochSecond())
+                        .setSerializable(serializable);
+        try {
+            return call.client().stub(AdminGrpc::newBlockingStub).revisionAt(request.build());
+        } catch (StatusRuntimeException failure) {
+            requireUnimplemented(failure);
+            return RevisionAtResponse.newBuilder().setObstacle(NO_TIMES).build();
+        }
+    }
+
+    /** Tells the user the revision of a time and returns it, or fails with the obstacle. */
+    public static long chosen(Invocation call, Instant time, RevisionAtResponse response) {
+        if (response.getRevision() == 0) {
+            throw new CommandFailure(ExitCodes.ERROR, unknown(time, response));
+        }
+        call.terminal().note(Times.chosen(time, ZoneId.systemDefault(), response.getRevision()));
+        return response.getRevision();
+    }
+
+    static String unknown(Instant time, RevisionAtResponse response) {
+        return "no revision for %s: %s"
+                .formatted(Times.show(time, ZoneId.systemDefault()), response.getObstacle());
+    }
+
+    /**
+     * The seconds in which revisions were made, 0 for each without; nothing from a server without
+     * times.
+     */
+    public static Optional<List<Long>> secondsOf(Invocation call, List<Long> revisions) {
+        List<Long> seconds = new ArrayList<>();
+        try {
+            for (List<Long> some : Lists.partition(revisions, REVISIONS_MAX)) {
+                var request = RevisionTimesRequest.newBuilder().addAllRevisions(some).build();
+                seconds.addAll(
+                        call.client()
+                                .stub(AdminGrpc::newBlockingStub)
+                                .revisionTimes(request)
+                                .getUnixSecondsList());
+            }
+            return Optional.of(seconds);
+        } catch (StatusRuntimeException failure) {
+            requireUnimplemented(failure);
+            return Optional.empty();
+        }
+    }
+
+    private static void requireUnimplemented(StatusRuntimeException failure) {
+        if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+            throw failure;
+        }
+    }
+}

@@ -1,0 +1,45 @@
+import {html, useEffect, useState} from '../lib.js';
+import {get} from '../api/client.js';
+import {language, t} from '../i18n/text.js';
+
+/**
+ * The revision that a user means by a number, or by a time in the zone of the browser.
+ *
+ * @param {string} text empty for 0
+ * @param {'at'|'since'} [meaning] the state at that time, or the first change from then on
+ */
+export async function revisionOf(text, meaning = 'at') {
+  if (/^\d*$/.test(text.trim())) return Number(text);
+  const zone = new Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const {data} = await get('api/v1/time', {[meaning]: text.trim(), zone});
+  return data.revision;
+}
+
+/** When a revision was made: undefined while that is open, null if it has no time. */
+export function useTime(revision) {
+  const [time, setTime] = useState(undefined);
+  useEffect(() => {
+    const controller = new AbortController();
+    setTime(undefined);
+    // Pages are complete without the time, so a failure shows nothing.
+    if (revision > 0) {
+      get('api/v1/time', {revision}, {signal: controller.signal})
+        .then(({data}) => setTime(data.time ?? null), () => {});
+    }
+    return () => controller.abort();
+  }, [revision]);
+  return time;
+}
+
+/** A time with its date and zone. */
+export const timeText = time => new Intl.DateTimeFormat(language, {
+  year: 'numeric', month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit', second: '2-digit',
+  timeZoneName: 'short',
+}).format(new Date(time));
+
+/** Says when a revision was made. */
+export function RevisionTime({revision}) {
+  const time = useTime(revision);
+  return time !== undefined && html`<p class="quiet">${time
+    ? t('keys.madeAt', {revision, time: timeText(time)}) : t('keys.madeUnknown', {revision})}</p>`;
+}
