@@ -3,6 +3,7 @@ package io.metastore.grpc;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
+import io.metastore.grpc.Calls.CallClient;
 import io.metastore.node.maintenance.BackupService;
 import io.metastore.node.maintenance.BackupStream;
 import java.util.Objects;

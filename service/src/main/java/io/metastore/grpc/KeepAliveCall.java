@@ -4,6 +4,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.metastore.grpc.Calls.CallClient;
 import io.metastore.node.lease.LeaseService;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -4,6 +4,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.metastore.api.EtcdException;
 import io.metastore.api.v3electionpb.LeaderRequest;
 import io.metastore.api.v3electionpb.LeaderResponse;
+import io.metastore.grpc.Calls.CallClient;
 import io.metastore.node.lock.ElectionService;
 import io.metastore.node.lock.LeaderObservation;
 import io.metastore.node.lock.LeaderSink;

@@ -5,6 +5,7 @@ import io.grpc.stub.StreamObserver;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.grpc.Calls.CallClient;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.access.WatchAccess;
 import io.metastore.watch.WatchHub;

@@ -3,6 +3,7 @@ package io.metastore.grpc;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.auth.AuthState;
+import io.metastore.grpc.Calls.CallClient;
 import io.metastore.grpc.interceptor.Presented;
 import io.metastore.node.access.AuditTrail;
 import io.metastore.node.access.Caller;

@@ -2,6 +2,7 @@ package io.metastore.grpc.transport;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.metastore.grpc.transport.MessageReader.ReceivedMessage;
 import io.metastore.message.MessageWork;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.http.HttpServerRequest;

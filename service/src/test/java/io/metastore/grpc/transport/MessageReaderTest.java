@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.StatusException;
 import io.metastore.grpc.GrpcFixture;
+import io.metastore.grpc.transport.MessageReader.ReceivedMessage;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.util.ArrayList;
