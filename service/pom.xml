@@ -288,6 +288,8 @@
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
+            <!-- The consensus library must find our transport, which it loads as a service. -->
+            <quarkus.test.flat-class-path>true</quarkus.test.flat-class-path>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -9,6 +9,7 @@ import io.metastore.grpc.GrpcFixture;
 import io.metastore.http.HttpFixture;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.kv.MessageMemory;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -114,14 +115,14 @@ final class ClientPipelineTest {
         router.route()
                 .handler(
                         routing ->
-                                routing.end(
-                                        VertxInternals.channel(routing.request())
-                                                .pipeline()
-                                                .toMap()
-                                                .values()
-                                                .stream()
-                                                .map(handler -> handler.getClass().getSimpleName())
-                                                .collect(Collectors.joining(" "))));
+                                routing.end(handlers(VertxInternals.channel(routing.request()))));
+    }
+
+    private static String handlers(Channel channel) {
+        return channel.pipeline().toMap().values().stream()
+                .map(handler -> handler.getClass().getSimpleName())
+                .filter(name -> !name.startsWith("WebSocket"))
+                .collect(Collectors.joining(" "));
     }
 
     private static HttpClient client(HttpFixture server, HttpVersion version, boolean upgrade) {
@@ -129,6 +130,7 @@ final class ClientPipelineTest {
                 .createHttpClient(
                         new HttpClientOptions()
                                 .setProtocolVersion(version)
+                                .setMaxPoolSize(1)
                                 .setHttp2ClearTextUpgrade(upgrade)
                                 .setDefaultHost("127.0.0.1")
                                 .setDefaultPort(server.port()));

@@ -1,6 +1,8 @@
 package io.metastore.grpc;
 
 import io.grpc.BindableService;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
 import io.grpc.ServerInterceptor;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.grpc.interceptor.CertificateUsers;
@@ -10,14 +12,40 @@ import io.metastore.node.Node;
 import io.metastore.node.NodeServices;
 import io.metastore.node.SoloMember;
 import io.metastore.node.kv.AmpleMemory;
+import io.quarkus.grpc.ExceptionHandler;
+import io.quarkus.grpc.ExceptionHandlerProvider;
+import io.quarkus.grpc.stubs.ServerCalls;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
+import java.lang.reflect.Field;
 import java.util.List;
 
 /** A member without a disk that clients reach over gRPC. It starts in milliseconds. */
 public final class SoloServer implements AutoCloseable {
     private static final int MESSAGE_BYTES_MAX = 4 << 20;
+
+    // Mutiny services ask Quarkus' container how to report a failure, and these tests have none.
+    static {
+        try {
+            Field provider = ServerCalls.class.getDeclaredField("ehp");
+            provider.setAccessible(true);
+            provider.set(
+                    null,
+                    new ExceptionHandlerProvider() {
+                        @Override
+                        public <Q, A> ExceptionHandler<Q, A> createHandler(
+                                ServerCall.Listener<Q> listener,
+                                ServerCall<Q, A> call,
+                                Metadata headers) {
+                            throw new UnsupportedOperationException(
+                                    "only Quarkus' own server asks for this");
+                        }
+                    });
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("Quarkus reports the failures of services in another way", e);
+        }
+    }
 
     private final SoloMember member;
     private final Vertx vertx = Vertx.vertx();

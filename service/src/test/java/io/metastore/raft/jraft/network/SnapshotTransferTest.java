@@ -328,7 +328,7 @@ final class SnapshotTransferTest {
         var waiting = new CountDownLatch(1);
         SnapshotSender silent =
                 (memberId, request) -> {
-                    if (request.getFilename().equals("odd")) {
+                    if (waiting.getCount() == 0 || request.getFilename().equals("odd")) {
                         waiting.countDown();
                         return new CompletableFuture<>();
                     }
