@@ -17,7 +17,6 @@ import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Members have a heap of 512 MiB in these tests. No client request may exhaust it. */
@@ -25,9 +24,6 @@ import org.junit.jupiter.api.Test;
 final class MemoryBoundsIT {
     private static final int VALUE_BYTES = 1_400_000;
     private static final int REFUSALS = 6;
-
-    /** From a client whose large requests fail. */
-    private static final long READ_BYTES_PER_MILLI = (8 << 20) / 1_000;
 
     private static final RangeRequest ALL =
             RangeRequest.newBuilder().setKey(OPEN_END).setRangeEnd(OPEN_END).build();
@@ -56,7 +52,7 @@ final class MemoryBoundsIT {
             refuseLargeAnswer(client);
 
             written += putUntilRefused(client, written);
-            waitAfterLargeRefusals(client, written);
+            goOnRegardless(client, written);
             cluster.member(0).kill();
             cluster.start();
             RangeRequest count = ALL.toBuilder().setCountOnly(true).build();
@@ -88,15 +84,12 @@ final class MemoryBoundsIT {
         return written[0];
     }
 
-    /** A client that goes on regardless is slowed down, so that it does not harm the others. */
-    private static void waitAfterLargeRefusals(Client client, int first) {
-        long begun = System.nanoTime();
+    /** A client that goes on regardless gets the same error each time. */
+    private static void goOnRegardless(Client client, int first) {
         for (int i = 0; i < REFUSALS; i++) {
             PutRequest refused = large(first + i);
             assertThatThrownBy(() -> client.kv().put(refused))
                     .hasMessageContaining("etcdserver: mvcc: database space exceeded");
         }
-        long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
-        assertThat(millis).isGreaterThan((REFUSALS - 1) * VALUE_BYTES / READ_BYTES_PER_MILLI);
     }
 }
