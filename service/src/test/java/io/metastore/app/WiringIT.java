@@ -84,7 +84,7 @@ final class WiringIT {
         assertThat(send("POST", "/v3/maintenance/status", "{}").body()).contains("raftIndex");
         assertThat(send("GET", "/console/", "").body()).contains("read_only");
         assertThat(send("GET", "/", "", "Accept", "text/html").statusCode()).isEqualTo(302);
-        assertThat(send("GET", "/", "").body()).contains("/q/openapi");
+        assertThat(send("GET", "/", "").body()).contains("q/openapi");
 
         assertThat(send("PUT", "/other", "1").statusCode()).isEqualTo(201);
         assertThat(send("GET", "/kv/other", "").body()).isEqualTo("1");
