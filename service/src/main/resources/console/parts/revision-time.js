@@ -15,7 +15,11 @@ export async function revisionOf(text, meaning = 'at') {
   return data.revision;
 }
 
-/** When a revision was made: undefined while that is open, null if it has no time. */
+/**
+ * When a revision was made: undefined while that is open, null if it has no time.
+ *
+ * @param {number} revision
+ */
 export function useTime(revision) {
   const [time, setTime] = useState(undefined);
   useEffect(() => {
@@ -31,13 +35,21 @@ export function useTime(revision) {
   return time;
 }
 
-/** A time with its date and zone. */
+/**
+ * A time with its date and zone.
+ *
+ * @param {string|number} time
+ */
 export const timeText = time => new Intl.DateTimeFormat(language, {
   year: 'numeric', month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit', second: '2-digit',
   timeZoneName: 'short',
 }).format(new Date(time));
 
-/** Says when a revision was made. */
+/**
+ * Says when a revision was made.
+ *
+ * @param {{revision: number}} properties
+ */
 export function RevisionTime({revision}) {
   const time = useTime(revision);
   return time !== undefined && html`<p class="quiet">${time
