@@ -191,4 +191,5 @@ test('a time shows the keys of then, and says when their revision was made', asy
   await page.getByLabel('Revision or time').fill('0s');
   await page.keyboard.press('Enter');
   await page.getByText(/^Revision [\d,]+ was made on .*\d:\d\d:\d\d/).waitFor();
+  assert.equal(await page.getByText('Revision or time').count(), 0);
 });

@@ -48,7 +48,7 @@ export function PutBack({place, onClose, onDone}) {
       action=${plan ? t('keys.restoreAction', {count: plan.count}) : t('keys.restoreLook')}
       disabled=${/^0*$/.test(given) || (plan && (plan.count === 0 || !canWrite()))}
       onConfirm=${plan ? write : look} onClose=${onClose}>
-    <${Field} label=${t('keys.revision')} value=${text} onInput=${setText}
+    <${Field} label=${t('keys.revisionOrTime')} value=${text} onInput=${setText}
       autofocus hint=${sentences(t('keys.timeHint'), t('keys.restoreHint'))} />
     ${plan && html`<${RevisionTime} revision=${plan.revision} /><${Plan} plan=${plan} />`}
     ${plan && session.reason === 'console' && html`<p class="quiet">${t('health.readOnly.console')}</p>`}

@@ -14,7 +14,7 @@ export function ViewOptions({place, onClose}) {
   };
   return html`<${Confirm} title=${t('keys.view')} action=${t('keys.show')}
       onConfirm=${show} onClose=${onClose}>
-    <${Field} label=${t('keys.revision')} value=${revision} onInput=${setRevision}
+    <${Field} label=${t('keys.revisionOrTime')} value=${revision} onInput=${setRevision}
       autofocus hint=${sentences(t('keys.timeHint'), t('keys.revisionHint'))} />
     <${Field} label=${t('keys.delimiter')} value=${delimiter} onInput=${setDelimiter}
       hint=${t('keys.delimiterHint')} />
