@@ -6,8 +6,13 @@ import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.impl.HttpServerRequestInternal;
+import io.vertx.core.http.impl.HttpServerRequestWrapper;
 import io.vertx.core.impl.ContextInternal;
 import io.vertx.core.net.impl.ConnectionBase;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.impl.RoutingContextDecorator;
+import io.vertx.ext.web.impl.RoutingContextInternal;
 
 /** The only class that knows Vert.x's internal types, which change with its major versions. */
 public final class VertxInternals {
@@ -25,6 +30,34 @@ public final class VertxInternals {
     /** The context of the request's connection. Any thread. */
     public static Context context(HttpServerRequest request) {
         return ((ConnectionBase) request.connection()).getContext();
+    }
+
+    /**
+     * Passes a request through all routes once more, in a form that may be paused and resumed. Over
+     * HTTP/2, Vert.x forbids both once the body has been read.
+     */
+    public static void routeAgain(RoutingContext routing) {
+        HttpServerRequest read =
+                new HttpServerRequestWrapper((HttpServerRequestInternal) routing.request()) {
+                    @Override
+                    public HttpServerRequest pause() {
+                        return this;
+                    }
+
+                    @Override
+                    public HttpServerRequest resume() {
+                        return this;
+                    }
+                };
+        RoutingContext again =
+                new RoutingContextDecorator(
+                        routing.currentRoute(), (RoutingContextInternal) routing) {
+                    @Override
+                    public HttpServerRequest request() {
+                        return read;
+                    }
+                };
+        ((RoutingContextInternal) routing).currentRouter().handleContext(again);
     }
 
     /** The event loop that calls this. It is the same object for all its requests. */

@@ -114,6 +114,24 @@ final class WiringIT {
     }
 
     @Test
+    void a_resource_takes_a_body_over_http2() throws Exception {
+        HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_2).build();
+        var roles =
+                HttpRequest.newBuilder(member.resolve("/api/v1/roles"))
+                        .header("Content-Type", "application/json");
+        client.send(roles.build(), BodyHandlers.discarding());
+
+        var created =
+                client.send(
+                        roles.POST(BodyPublishers.ofString("{\"name\":\"two\"}")).build(),
+                        BodyHandlers.ofString());
+
+        assertThat(created.version()).isEqualTo(HttpClient.Version.HTTP_2);
+        assertThat(created.statusCode()).isEqualTo(201);
+        assertThat(send("GET", "/api/v1/roles/two", "").statusCode()).isEqualTo(200);
+    }
+
+    @Test
     void a_mutiny_service_passes_our_interceptors() throws Exception {
         ManagedChannel channel =
                 ManagedChannelBuilder.forAddress(member.getHost(), member.getPort())

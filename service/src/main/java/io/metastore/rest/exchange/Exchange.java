@@ -28,6 +28,8 @@ public final class Exchange {
 
     private static final Pattern REQUEST_ID = Pattern.compile("[!-~]{1,128}");
 
+    private static final String PASSED_ON = Exchange.class.getName();
+
     private final RoutingContext routing;
     private final Context context;
     private final HttpServerRequest request;
@@ -61,9 +63,23 @@ public final class Exchange {
         return routing;
     }
 
-    /** Passes the request to the next route, in the context in which it arrived. */
+    /** Passes the request to later routes, in the context in which it arrived. */
     public void passOn() {
-        context.runOnContext(now -> routing.next());
+        routing.put(PASSED_ON, true);
+        context.runOnContext(
+                now -> {
+                    // Quarkus REST pauses every request, also one whose body has been read.
+                    if (request.version() == HttpVersion.HTTP_2 && request.isEnded()) {
+                        VertxInternals.routeAgain(routing);
+                    } else {
+                        routing.next();
+                    }
+                });
+    }
+
+    /** Whether a request has been here, and is on its way to a later route. */
+    public static boolean isPassedOn(RoutingContext routing) {
+        return routing.get(PASSED_ON, false);
     }
 
     public HttpServerRequest request() {

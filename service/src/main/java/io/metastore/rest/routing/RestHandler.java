@@ -64,6 +64,10 @@ public final class RestHandler implements Handler<RoutingContext> {
 
     @Override
     public void handle(RoutingContext routing) {
+        if (Exchange.isPassedOn(routing)) {
+            routing.next();
+            return;
+        }
         HttpServerRequest request = routing.request();
         Target target = Target.of(request.uri());
         if (!routes.covers(target.path())) {
