@@ -15,11 +15,11 @@ final class LimitsPage {
             # Limits
 
             The limits are set so that no client can end a member or make the calls of others fail, and others wait no longer than
-            they would on etcd, or 100 ms if that is more. [`abuse.sh`](adr/0032-limits-for-connections.md#consequences) tries 26 ways. As in etcd,
-            the quota is shared: a client that may write can fill it.
+            they would on etcd, or 100 ms if that is more. There are two exceptions. As in etcd, a client that may write can fill the
+            quota for all. And a new process is slower for its first seconds.
 
-            This page lists every limit, its setting, the metric that shows it, and what happens to a client that reaches it.
-            `LimitsPageTest` compares it with the code.
+            This page lists the limits that have a setting, the metric that shows each, and what happens to a client that reaches it.
+            [HTTP](rest.md) has some fixed limits of its own.
 
             - `metastore_client_refusals_total` counts refusals by the label `limit`, which is the name of the setting.
             - The member logs a warning when clients reach one of these limits, at most once a minute for each.
