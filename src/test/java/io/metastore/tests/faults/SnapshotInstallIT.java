@@ -32,10 +32,10 @@ final class SnapshotInstallIT {
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());
     private static final int WRITERS = 4;
     private static final int SNAPSHOT_ENTRIES = 50;
-    private static final int TXNS_BEFORE = 40;
+    private static final int TXNS_BEFORE = 30;
 
     /** The log ends halfway between the last due snapshot and the next one. */
-    private static final int TXNS_WHILE_AWAY = 80;
+    private static final int TXNS_WHILE_AWAY = 90;
 
     /** All transactions together write 7 MB. */
     private static final int PUTS_PER_TXN = 15;
