@@ -29,6 +29,19 @@ record CompactionProgress(long target, Revision next) {
                 : new CompactionProgress(target, new Revision(Math.max(0, finished), 0));
     }
 
+    /**
+     * Whether a step from here may be applied to {@code view}. A compaction that was requested
+     * meanwhile does not stop this one from beginning: a member whose first step takes longer than
+     * the time between two compactions would never remove anything.
+     */
+    boolean isStillDue(View view) {
+        CompactionProgress due = of(view);
+        if (due == null || view.get(Keyspace.META, MetaRows.COMPACTING) != null) {
+            return equals(due);
+        }
+        return due.next.equals(next) && due.target >= target;
+    }
+
     byte[] toRow() {
         byte[] row = new byte[LENGTH];
         BigEndian.put(row, 0, target);

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.LongAdder;
  *
  * <p>Called by one thread, which decides how long to pause between steps. A step plans on a
  * snapshot and holds the engine's write batch only to remove the rows. This is safe because nothing
- * else changes rows at or below a compacted revision, except a restore. A restore changes the
- * progress row, which each step compares before it removes anything.
+ * else changes rows at or below a compacted revision, except a restore. Each step compares the
+ * progress before it removes anything.
  */
 public final class Compactor {
     private final Engine engine;
@@ -68,9 +68,8 @@ public final class Compactor {
             step = CompactionStep.plan(snapshot, progress, stepRowsMax);
         }
         try (WriteBatch batch = engine.begin()) {
-            if (!progress.equals(CompactionProgress.of(batch))) {
-                // Another compaction was requested before this one started, or the state was
-                // replaced.
+            if (!progress.isStillDue(batch)) {
+                // The state was replaced.
                 return true;
             }
             step.apply(batch);

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.EtcdError;
+import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.mvcc.row.HistoryKey;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +72,31 @@ final class CompactionTest {
 
         fixture.compactFully(4);
         assertThat(historyRows()).containsExactly("PUT@4");
+    }
+
+    @Test
+    void versions_go_although_each_step_is_overtaken_by_the_next_compaction() {
+        fixture.put("a", "1");
+        fixture.put("a", "2");
+        fixture.compact(3);
+        InvocationHandler compactsFirst =
+                (proxy, method, arguments) -> {
+                    if (method.getName().equals("begin")) {
+                        fixture.put("a", "later");
+                        fixture.compact(fixture.store.compactRevision() + 1);
+                    }
+                    return method.invoke(fixture.engine, arguments);
+                };
+        Class<?>[] types = {Engine.class};
+        var overtaken =
+                (Engine) Proxy.newProxyInstance(getClass().getClassLoader(), types, compactsFirst);
+        Compactor compactor = new Compactor(new MvccStore(overtaken), 1000);
+
+        for (long revision = 3; revision < 6; revision++) {
+            assertThat(compactor.step()).isTrue();
+            assertThat(compactor.finishedRevision()).isEqualTo(revision);
+            assertThat(historyRows()).containsExactly("PUT@" + revision, "PUT@" + (revision + 1));
+        }
     }
 
     @Test
