@@ -66,7 +66,9 @@ final class ContinuousS3IT {
                 other.awaitNow();
 
                 cluster.leader().kill();
-                Await.answer(() -> client.kv().put(put("f", "6")));
+                // On a busy machine, the member of the first client may have become the leader.
+                Client survivor = cluster.living().get(0).client();
+                Await.answer(() -> survivor.kv().put(put("f", "6")));
                 other.awaitNow();
                 assertThat(other.metric("gaps_total")).as(other.log()).isZero();
             }
