@@ -1,5 +1,8 @@
 package io.metastore.engine;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
 /**
  * The rows of a scan, in order. Starts before the first row. Used by one thread, which must close
  * it.
@@ -8,11 +11,32 @@ public interface Cursor extends AutoCloseable {
     /** Moves to the next row. Returns false if there is none. */
     boolean next();
 
+    /**
+     * Moves to the first row at or above {@code key}. Returns false if there is none. The cursor
+     * must scan forward, and be on a row below the key.
+     */
+    default boolean skipTo(byte[] key) {
+        while (next()) {
+            if (Arrays.compareUnsigned(key(), key) >= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** The key of the current row. Callers must not modify it. */
     byte[] key();
 
     /** The value of the current row. Callers must not modify it. */
     byte[] value();
+
+    /**
+     * The value of the current row, in an array that the cursor may reuse once it has moved. Long
+     * scans that keep nothing leave less garbage this way. Callers must not modify the bytes.
+     */
+    default ByteBuffer borrowValue() {
+        return ByteBuffer.wrap(value());
+    }
 
     /** The size of the value of the current row. Some engines know it without reading the value. */
     default int valueBytes() {

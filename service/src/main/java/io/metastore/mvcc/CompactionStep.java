@@ -6,12 +6,15 @@ import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
+import io.metastore.mvcc.hash.PendingHash;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.IndexKey;
 import io.metastore.mvcc.row.MetaRows;
+import io.metastore.mvcc.row.Predecessors;
 import io.metastore.mvcc.row.Records;
 import io.metastore.mvcc.row.Revision;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +35,7 @@ final class CompactionStep {
     private final CompactionProgress from;
     private final List<byte[]> historyKeys = new ArrayList<>();
     private final List<byte[]> indexKeys = new ArrayList<>();
+    private final List<byte[]> changes = new ArrayList<>();
     private @Nullable Revision next;
 
     private CompactionStep(View view, CompactionProgress from) {
@@ -39,10 +43,16 @@ final class CompactionStep {
         this.from = from;
     }
 
-    /** Scans up to {@code rowsMax} rows of {@code view} and notes the rows to remove. */
-    static CompactionStep plan(View view, CompactionProgress from, int rowsMax) {
+    /**
+     * Scans up to {@code rowsMax} rows of {@code view} and notes the rows to remove.
+     *
+     * @param hash gets the scanned rows
+     */
+    static CompactionStep plan(
+            View view, CompactionProgress from, int rowsMax, @Nullable PendingHash hash) {
         CompactionStep step = new CompactionStep(view, from);
-        step.walk(rowsMax);
+        step.walk(rowsMax, hash);
+        Predecessors.find(view, step.changes, step::noteSuperseded);
         return step;
     }
 
@@ -51,12 +61,17 @@ final class CompactionStep {
         return historyKeys.size();
     }
 
+    /** Where the next step of this compaction begins; null after the last one. */
+    @Nullable CompactionProgress to() {
+        return next == null ? null : new CompactionProgress(from.target(), next);
+    }
+
     /** Removes the noted rows and records the progress. */
     void apply(WriteBatch batch) {
         historyKeys.forEach(key -> batch.delete(Keyspace.HISTORY, key));
         indexKeys.forEach(key -> batch.delete(Keyspace.INDEX, key));
-        if (next != null) {
-            CompactionProgress progress = new CompactionProgress(from.target(), next);
+        CompactionProgress progress = to();
+        if (progress != null) {
             batch.put(Keyspace.META, MetaRows.COMPACTING, progress.toRow());
         } else {
             MetaRows.put(batch, MetaRows.COMPACTED, from.target());
@@ -64,7 +79,7 @@ final class CompactionStep {
         }
     }
 
-    private void walk(int rowsMax) {
+    private void walk(int rowsMax, @Nullable PendingHash hash) {
         byte[] start = HistoryKey.startOf(from.next());
         byte[] end = HistoryKey.startOf(new Revision(from.target() + 1, 0));
         int rows = 0;
@@ -74,7 +89,11 @@ final class CompactionStep {
                     next = HistoryKey.revision(cursor.key());
                     return;
                 }
-                visit(cursor.key(), Records.parse(cursor.value()));
+                ByteBuffer row = cursor.borrowValue();
+                visit(cursor.key(), Records.parse(row));
+                if (hash != null) {
+                    hash.add(cursor.key(), row);
+                }
             }
         }
     }
@@ -88,23 +107,16 @@ final class CompactionStep {
         }
         byte[] indexKey =
                 IndexKey.of(record.getKey().toByteArray(), revision.main(), revision.sub());
-        noteVersionBefore(indexKey);
+        changes.add(indexKey);
         if (belowTarget && HistoryKey.kind(historyKey) == ChangeKind.TOMBSTONE) {
             historyKeys.add(historyKey);
             indexKeys.add(indexKey);
         }
     }
 
-    private void noteVersionBefore(byte[] indexKey) {
-        byte[] end = IndexKey.afterSameKey(indexKey);
-        try (Cursor older = view.scan(Keyspace.INDEX, indexKey, end, Direction.FORWARD)) {
-            boolean itself = older.next();
-            if (itself && older.next()) {
-                byte[] row = older.key();
-                ChangeKind kind = ChangeKind.ofRow(older.value());
-                historyKeys.add(HistoryKey.of(IndexKey.main(row), IndexKey.sub(row), kind));
-                indexKeys.add(row);
-            }
-        }
+    private void noteSuperseded(byte[] row, byte[] kind) {
+        historyKeys.add(
+                HistoryKey.of(IndexKey.main(row), IndexKey.sub(row), ChangeKind.ofRow(kind)));
+        indexKeys.add(row);
     }
 }

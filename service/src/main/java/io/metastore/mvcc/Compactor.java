@@ -4,9 +4,11 @@ import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.WriteBatch;
+import io.metastore.mvcc.hash.PendingHash;
 import io.metastore.mvcc.hash.StoreHasher;
 import io.metastore.mvcc.row.MetaRows;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the versions that compactions have made unreadable, in steps of bounded size. The
@@ -23,6 +25,10 @@ public final class Compactor {
     private final StoreHasher hasher;
     private final int stepRowsMax;
     private final LongAdder removedVersions = new LongAdder();
+    private @Nullable PendingHash hash;
+
+    /** Up to where {@link #hash} has got the rows. */
+    private @Nullable CompactionProgress hashed;
 
     /**
      * A compactor of {@code store}.
@@ -30,11 +36,16 @@ public final class Compactor {
      * @param stepRowsMax the number of history rows that one step scans
      */
     public Compactor(MvccStore store, int stepRowsMax) {
+        this(store.engine(), store.hasher(), stepRowsMax);
+    }
+
+    /** A compactor that records its hashes in {@code hasher}. */
+    public Compactor(Engine engine, StoreHasher hasher, int stepRowsMax) {
         if (stepRowsMax < 1) {
             throw new IllegalArgumentException("stepRowsMax " + stepRowsMax);
         }
-        this.engine = store.engine();
-        this.hasher = store.hasher();
+        this.engine = engine;
+        this.hasher = hasher;
         this.stepRowsMax = stepRowsMax;
     }
 
@@ -51,8 +62,8 @@ public final class Compactor {
     }
 
     /**
-     * Runs one step and returns whether there is more to do. The first step of a compaction also
-     * records its hash.
+     * Runs one step and returns whether there is more to do. The steps of a compaction also record
+     * its hash.
      */
     public boolean step() {
         CompactionStep step;
@@ -63,9 +74,17 @@ public final class Compactor {
                 return false;
             }
             if (snapshot.get(Keyspace.META, MetaRows.COMPACTING) == null) {
-                hasher.compactionBegins(snapshot, progress.target());
+                hash = hasher.compactionBegins(snapshot, progress.target());
+            } else if (!progress.equals(hashed)) {
+                // The state was replaced.
+                hash = null;
             }
-            step = CompactionStep.plan(snapshot, progress, stepRowsMax);
+            hashed = null;
+            step = CompactionStep.plan(snapshot, progress, stepRowsMax, hash);
+            hashed = step.to();
+            if (hash != null && hashed == null) {
+                hash.end();
+            }
         }
         try (WriteBatch batch = engine.begin()) {
             if (!progress.isStillDue(batch)) {

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.Seeds;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -91,6 +92,31 @@ public abstract class EngineContract {
             assertThat(rows.next()).isTrue();
             assertThat(rows.valueBytes()).isEqualTo(value.length);
             assertThat(rows.value()).isEqualTo(value);
+        }
+    }
+
+    @Test
+    void a_cursor_skips_to_the_first_row_at_or_above_a_key_and_lends_its_value() {
+        try (WriteBatch batch = engine.begin()) {
+            for (int row = 10_000; row < 20_000; row += 2) {
+                batch.put(HISTORY, bytes("k" + row), bytes("v".repeat(row % 100)));
+            }
+            batch.commit();
+        }
+        for (int stride : new int[] {3, 64, 1_001, 9_001, 20_000}) {
+            try (Cursor rows = engine.scan(HISTORY, START, bytes("k19000"), FORWARD)) {
+                assertThat(rows.next()).isTrue();
+                int target = 10_000 + stride;
+                for (; target < 18_999; target += stride) {
+                    int row = target + target % 2;
+                    assertThat(rows.skipTo(bytes("k" + target))).isTrue();
+                    assertThat(text(rows.key())).isEqualTo("k" + row);
+                    assertThat(rows.borrowValue())
+                            .isEqualTo(ByteBuffer.wrap(bytes("v".repeat(row % 100))));
+                }
+                assertThat(rows.skipTo(bytes("k" + target))).isFalse();
+                assertThat(rows.next()).isFalse();
+            }
         }
     }
 

@@ -33,7 +33,7 @@ final class TreeCursor implements Cursor {
         int height = height(root);
         this.path = new Branch[height];
         this.positions = new int[height];
-        this.leaf = firstLeaf(root);
+        this.leaf = leafOf(root, step > 0 ? from : to);
         enterLeaf();
         if (to != null && Arrays.compareUnsigned(from, to) >= 0) {
             position = stop;
@@ -59,6 +59,16 @@ final class TreeCursor implements Cursor {
         value = leaf.values[position];
         position += step;
         return true;
+    }
+
+    @Override
+    public boolean skipTo(byte[] target) {
+        if (!lastLeaf && isBelow(leaf.size - 1, target)) {
+            leaf = leafOf(path.length == 0 ? leaf : path[0], target);
+            enterLeaf();
+        }
+        position = Math.min(stop, leaf.lowerBound(target));
+        return next();
     }
 
     @Override
@@ -94,8 +104,7 @@ final class TreeCursor implements Cursor {
         return height;
     }
 
-    private Leaf firstLeaf(TreeNode root) {
-        byte[] bound = step > 0 ? from : to;
+    private Leaf leafOf(TreeNode root, byte @Nullable [] bound) {
         TreeNode node = root;
         for (int depth = 0; node instanceof Branch branch; depth++) {
             int child = bound == null ? branch.size - 1 : branch.childOf(bound);

@@ -1,6 +1,7 @@
 package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
+import io.metastore.engine.Keyspace;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
@@ -14,6 +15,8 @@ import org.rocksdb.Slice;
  * rows beyond them. Values are only read on demand.
  */
 final class DatabaseCursor implements Cursor {
+    private static final byte[] NONE = {};
+
     private final Database database;
     private final Bounds bounds;
     private final Runnable closed;
@@ -24,6 +27,7 @@ final class DatabaseCursor implements Cursor {
     private State state = State.NEW;
     private byte @Nullable [] key;
     private byte @Nullable [] value;
+    private byte[] lent = NONE;
 
     private enum State {
         NEW,
@@ -45,6 +49,8 @@ final class DatabaseCursor implements Cursor {
         this.lower = bounds.from().length == 0 ? null : new Slice(bounds.from());
         this.upper = to == null ? null : new Slice(to);
         this.options = new ReadOptions();
+        // Compactions, hashes and backups read it once, and would displace what requests need.
+        options.setFillCache(family.getID() != database.family(Keyspace.HISTORY).getID());
         if (snapshot != null) {
             options.setSnapshot(snapshot);
         }
@@ -84,9 +90,20 @@ final class DatabaseCursor implements Cursor {
         if (state == State.ENDED || state == State.CLOSED) {
             return false;
         }
+        move();
+        return arrive();
+    }
+
+    @Override
+    public boolean skipTo(byte[] target) {
+        checkOnRow();
+        rows.seek(target);
+        return arrive();
+    }
+
+    private boolean arrive() {
         key = null;
         value = null;
-        move();
         if (rows.isValid()) {
             return true;
         }
@@ -134,6 +151,17 @@ final class DatabaseCursor implements Cursor {
             value = current;
         }
         return current;
+    }
+
+    @Override
+    public ByteBuffer borrowValue() {
+        checkOnRow();
+        int bytes = rows.value(lent);
+        if (bytes > lent.length) {
+            lent = new byte[bytes + bytes / 4];
+            rows.value(lent);
+        }
+        return ByteBuffer.wrap(lent, 0, bytes);
     }
 
     @Override

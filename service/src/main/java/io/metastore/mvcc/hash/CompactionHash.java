@@ -4,11 +4,12 @@ import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.BigEndian;
 import io.metastore.mvcc.row.MetaRows;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a compaction records before it removes anything (ADR 0011). Any thread.
+ * What a compaction records of the rows before it removes them (ADR 0011). Any thread.
  *
  * <p>etcd's hash of a compaction covers the versions that it keeps, then the changes since the
  * compaction before. The former are nearly the whole store, and can be read until the next
@@ -30,29 +31,37 @@ final class CompactionHash {
     /**
      * @param view a state that has all rows that the compaction will remove
      * @param sampleBytesMax must be the same on all members
+     * @return null if {@code done} has got the hash already
      */
-    static CompactionHash of(View view, HashScope scope, long sampleBytesMax) {
+    static @Nullable PendingHash begin(
+            View view, HashScope scope, long sampleBytesMax, Consumer<CompactionHash> done) {
         byte[] writes = view.get(Keyspace.META, MetaRows.COMPACT_WRITES);
         if (writes == null) {
             // Below the level of running hashes, members compare etcd's hash.
             StoreHash etcd = HistoryHash.of(view, scope);
-            return new CompactionHash(etcd, null, etcd);
+            done.accept(new CompactionHash(etcd, null, etcd));
+            return null;
         }
         var sample = new HistorySample(view, scope, sampleBytesMax);
+        int sampled = sample.checksum();
         if (sample.isWhole() || !HistoryHash.isAnythingKept(view, scope)) {
             StoreHash etcd = HistoryHash.of(view, scope);
-            return new CompactionHash(compared(scope, writes, sample, etcd.hash()), null, etcd);
+            done.accept(
+                    new CompactionHash(compared(scope, writes, sampled, etcd.hash()), null, etcd));
+            return null;
         }
-        HistoryPart changes = HistoryPart.of(view, scope.compact(), scope.revision());
-        return new CompactionHash(
-                compared(scope, writes, sample, changes.checksum()), changes, null);
+        return new PendingHash(
+                scope.compact(),
+                changes -> {
+                    StoreHash compared = compared(scope, writes, sampled, changes.checksum());
+                    done.accept(new CompactionHash(compared, changes, null));
+                });
     }
 
-    private static StoreHash compared(
-            HashScope scope, byte[] writes, HistorySample sample, int history) {
+    private static StoreHash compared(HashScope scope, byte[] writes, int sample, int history) {
         var hash = new CRC32C();
         hash.update(writes);
-        hash.update(BigEndian.of(sample.checksum()));
+        hash.update(BigEndian.of(sample));
         hash.update(BigEndian.of(history));
         return new StoreHash((int) hash.getValue(), scope.compact(), scope.revision());
     }

@@ -64,7 +64,7 @@ final class HistoryHash {
                 byte[] key = rows.key();
                 if (HistoryKey.main(key) > scope.compact() || isKept(key, rows, superseded)) {
                     hash.update(key);
-                    hash.update(rows.value());
+                    hash.update(rows.borrowValue());
                 }
                 Interruption.check();
             }

@@ -6,7 +6,6 @@ import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.Revision;
-import java.util.zip.CRC32C;
 
 /**
  * The checksum of adjacent rows of HISTORY. It can take the place of these rows at the end of a
@@ -20,21 +19,6 @@ record HistoryPart(int checksum, long bytes) {
     private static final int POLYNOMIAL = 0x82F63B78;
 
     private static final int X_TO_THE_8 = 1 << 23;
-
-    /** Reads the rows with {@code after < revision <= last}. */
-    static HistoryPart of(View view, long after, long last) {
-        var checksum = new CRC32C();
-        long bytes = 0;
-        try (Cursor rows = rows(view, after + 1, last)) {
-            while (rows.next()) {
-                checksum.update(rows.key());
-                checksum.update(rows.value());
-                bytes += rows.key().length + rows.value().length;
-                Interruption.check();
-            }
-        }
-        return new HistoryPart((int) checksum.getValue(), bytes);
-    }
 
     /** Scans the rows with {@code first <= revision <= last}. */
     static Cursor rows(View view, long first, long last) {

@@ -2,6 +2,7 @@ package io.metastore.mvcc.hash;
 
 import io.metastore.engine.Cursor;
 import io.metastore.engine.View;
+import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
@@ -54,8 +55,9 @@ final class HistorySample {
             while (bytesLeft > 0 && rows.next()) {
                 if (HistoryHash.isKept(rows.key(), rows, superseded)) {
                     checksum.update(rows.key());
-                    checksum.update(rows.value());
-                    bytesLeft -= ROW_BYTES + rows.value().length;
+                    ByteBuffer value = rows.borrowValue();
+                    bytesLeft -= ROW_BYTES + value.remaining();
+                    checksum.update(value);
                 }
                 Interruption.check();
             }

@@ -78,9 +78,11 @@ public final class StoreHasher {
     }
 
     /**
-     * Computes the hash of a compaction. {@code view} must still have all rows that it will remove.
+     * Begins the hash of a compaction. {@code view} must still have all rows that it will remove.
+     *
+     * @return null if the hash needs nothing more from the compaction
      */
-    public void compactionBegins(View view, long target) {
+    public @Nullable PendingHash compactionBegins(View view, long target) {
         // In a state from before this row existed, the previous compact revision is unknown.
         boolean known = MetaRows.compactBefore(view) >= MetaRows.compacted(view);
         if (known && target == MetaRows.compact(view)) {
@@ -90,8 +92,9 @@ public final class StoreHasher {
                             MetaRows.compactBefore(view),
                             target,
                             HashScope.Kept.LIVING_OR_JUST_DELETED);
-            compactions.add(CompactionHash.of(view, scope, sampleBytesMax));
+            return CompactionHash.begin(view, scope, sampleBytesMax, compactions::add);
         }
+        return null;
     }
 
     private static StoreHash compute(View view, Revisions revisions, long requested) {

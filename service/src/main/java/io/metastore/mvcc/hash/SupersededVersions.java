@@ -7,8 +7,11 @@ import io.metastore.engine.View;
 import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.IndexKey;
 import io.metastore.mvcc.row.MetaRows;
+import io.metastore.mvcc.row.Predecessors;
 import io.metastore.mvcc.row.Records;
 import io.metastore.mvcc.row.Revision;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Versions at or below the compact revision that a newer version has superseded. Below the last
@@ -21,6 +24,8 @@ import io.metastore.mvcc.row.Revision;
  */
 final class SupersededVersions {
     static final int REMEMBERED_MAX = 1 << 19;
+
+    private static final int LOOKUPS_MAX = 100;
 
     private final View view;
     private final long compact;
@@ -74,24 +79,31 @@ final class SupersededVersions {
     private void walk(long firstMain) {
         byte[] start = HistoryKey.startOf(new Revision(firstMain, 0));
         byte[] end = HistoryKey.startOf(new Revision(revision + 1, 0));
+        List<byte[]> lookups = new ArrayList<>();
         try (Cursor changes = view.scan(Keyspace.HISTORY, start, end, Direction.FORWARD)) {
             while (complete && changes.next()) {
                 Revision at = HistoryKey.revision(changes.key());
-                byte[] userKey = Records.parse(changes.value()).getKey().toByteArray();
-                noteVersionBefore(IndexKey.of(userKey, at.main(), at.sub()));
+                byte[] userKey = Records.parse(changes.borrowValue()).getKey().toByteArray();
+                lookups.add(IndexKey.of(userKey, at.main(), at.sub()));
+                if (lookups.size() == LOOKUPS_MAX) {
+                    noteVersionsBefore(lookups);
+                }
                 Interruption.check();
             }
         }
+        noteVersionsBefore(lookups);
     }
 
-    private void noteVersionBefore(byte[] indexKey) {
-        byte[] end = IndexKey.afterSameKey(indexKey);
-        try (Cursor older = view.scan(Keyspace.INDEX, indexKey, end, Direction.FORWARD)) {
-            boolean itself = older.next();
-            if (itself && older.next() && IndexKey.main(older.key()) <= compact) {
-                remembered.add(IndexKey.main(older.key()), IndexKey.sub(older.key()));
-                complete = remembered.size() <= rememberedMax;
-            }
-        }
+    private void noteVersionsBefore(List<byte[]> changes) {
+        Predecessors.find(
+                view,
+                changes,
+                (older, kind) -> {
+                    if (complete && IndexKey.main(older) <= compact) {
+                        remembered.add(IndexKey.main(older), IndexKey.sub(older));
+                        complete = remembered.size() <= rememberedMax;
+                    }
+                });
+        changes.clear();
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.mvcc.row;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import io.metastore.api.mvccpb.KeyValue;
@@ -7,6 +8,7 @@ import io.metastore.engine.EngineException;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /** Decodes the records in the rows of HISTORY and LATEST. */
 public final class Records {
@@ -18,12 +20,21 @@ public final class Records {
      * @throws EngineException if the bytes are not a record
      */
     public static KeyValue parse(byte[] row) {
-        CodedInputStream input = UnsafeByteOperations.unsafeWrap(row).newCodedInput();
+        return parse(UnsafeByteOperations.unsafeWrap(row));
+    }
+
+    /** Like {@link #parse(byte[])}. It leaves the position of the buffer as it is. */
+    public static KeyValue parse(ByteBuffer row) {
+        return parse(UnsafeByteOperations.unsafeWrap(row));
+    }
+
+    private static KeyValue parse(ByteString row) {
+        CodedInputStream input = row.newCodedInput();
         input.enableAliasing(true);
         try {
             return KeyValue.parseFrom(input);
         } catch (IOException e) {
-            throw new EngineException("record of " + row.length + " bytes is damaged", e);
+            throw new EngineException("record of " + row.size() + " bytes is damaged", e);
         }
     }
 

@@ -12,15 +12,27 @@ import java.util.function.Consumer;
 
 /**
  * Removes compacted versions in the background, in small steps with pauses in between, so that no
- * write waits longer than a step takes. Steps run on the given thread.
+ * write waits longer than a step takes. Steps run on the given thread. A configured step that would
+ * hold the engine for too long is done in pieces, with shorter pauses.
  */
 final class CompactionRunner {
+    /** Removing this many versions takes less than a millisecond. */
+    static final int PIECE_ROWS_MAX = 100;
+
+    /** Leaves most of a core to requests, and still removes more than 10,000 versions a second. */
+    static final long PIECE_PAUSE_MILLIS = 4;
+
+    /** While a client or the next compaction waits. */
+    static final long HURRIED_PAUSE_MILLIS = 1;
+
     private record Waiter(long revision, CompletableFuture<Void> answer) {}
 
     private final Compactor compactor;
     private final TaskScheduler thread;
     private final long pauseMillis;
     private final Consumer<Throwable> failed;
+    private final int piecesPerStep;
+    private long pieces;
 
     private final Object lock = new Object();
     private final PriorityQueue<Waiter> waiters =
@@ -38,7 +50,8 @@ final class CompactionRunner {
             CompactionSettings settings,
             TaskScheduler thread,
             Consumer<Throwable> failed) {
-        this.compactor = new Compactor(store, settings.rowsPerStep());
+        this.piecesPerStep = (settings.rowsPerStep() - 1) / PIECE_ROWS_MAX + 1;
+        this.compactor = new Compactor(store, settings.rowsPerStep() / piecesPerStep);
         this.thread = thread;
         this.pauseMillis = settings.pauseMillis();
         this.failed = failed;
@@ -91,9 +104,10 @@ final class CompactionRunner {
         }
         answerWaiters();
         if (more) {
-            thread.after(pauseMillis, this::step);
+            thread.after(nextPauseMillis(), this::step);
             return;
         }
+        pieces = 0;
         synchronized (lock) {
             running = again;
             again = false;
@@ -102,6 +116,16 @@ final class CompactionRunner {
             }
         }
         thread.execute(this::step);
+    }
+
+    private long nextPauseMillis() {
+        if (++pieces % piecesPerStep == 0) {
+            return pauseMillis;
+        }
+        synchronized (lock) {
+            boolean hurried = again || !waiters.isEmpty();
+            return Math.min(pauseMillis, hurried ? HURRIED_PAUSE_MILLIS : PIECE_PAUSE_MILLIS);
+        }
     }
 
     private void answerWaiters() {

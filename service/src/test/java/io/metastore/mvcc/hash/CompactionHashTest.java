@@ -18,7 +18,6 @@ import io.metastore.mvcc.StoreFixture;
 import io.metastore.mvcc.WriteTxn;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
-import io.metastore.mvcc.row.MetaRows;
 import io.metastore.mvcc.row.Records;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -37,7 +36,7 @@ final class CompactionHashTest {
         final StoreFixture fixture = new StoreFixture();
         final StoreHasher hasher =
                 new StoreHasher(fixture.engine, SAMPLE_ROWS * HistorySample.ROW_BYTES);
-        final Compactor compactor = new Compactor(fixture.store, 2);
+        final Compactor compactor = new Compactor(fixture.engine, hasher, 2);
         int rowsHashed;
 
         Member() {
@@ -48,17 +47,11 @@ final class CompactionHashTest {
         }
 
         boolean step() {
-            long target = fixture.store.compactRevision();
-            if (get(Keyspace.META, MetaRows.COMPACTING) == null
-                    && compactor.finishedRevision() != target) {
-                hasher.compactionBegins(this, target);
-            }
             return compactor.step();
         }
 
         StoreHash compact() {
             fixture.compact(fixture.store.revision());
-            rowsHashed = 0;
             while (step()) {
                 // The last step says so.
             }
@@ -112,15 +105,37 @@ final class CompactionHashTest {
     }
 
     @Test
-    void it_reads_the_changes_and_a_sample_however_much_the_store_holds() {
+    void it_reads_only_a_sample_however_much_the_store_holds() {
         Member member = new Member().filled(500);
         for (int key = 1; key <= 10; key++) {
             member.fixture.put("k" + key, "w");
         }
 
-        member.compact();
+        member.fixture.compact(member.fixture.store.revision());
 
-        assertThat(member.rowsHashed).isBetween(10 + SAMPLE_ROWS, 20 + SAMPLE_ROWS);
+        assertThat(member.hasher.compactionBegins(member, member.fixture.store.revision()))
+                .isNotNull();
+
+        assertThat(member.rowsHashed).isBetween(SAMPLE_ROWS, 10 + SAMPLE_ROWS);
+    }
+
+    @Test
+    void a_compaction_whose_rows_were_not_all_seen_has_no_hash() {
+        Member member = new Member().filled(20);
+        for (int key = 0; key < 10; key++) {
+            member.fixture.put("k" + key, "w");
+        }
+        long target = member.fixture.store.revision();
+        member.fixture.compact(target);
+        member.step();
+
+        // As after the snapshot of a member that is further on.
+        new Compactor(member.fixture.store, 2).step();
+        while (member.step()) {
+            // The last step says so.
+        }
+
+        assertThat(member.hasher.ofCompaction(target)).isNull();
     }
 
     /** Another number means that a rolling upgrade raises the alarm CORRUPT. */
@@ -130,9 +145,14 @@ final class CompactionHashTest {
         for (int key = 0; key < 100; key++) {
             member.fixture.put("k" + key, "v".repeat(100_000));
         }
-        member.compact();
-        member.fixture.put("k0", "w");
-        member.compact();
+        var compactor = new Compactor(member.fixture.store, 2);
+        for (int round = 0; round < 2; round++) {
+            member.fixture.compact(member.fixture.store.revision());
+            while (compactor.step()) {
+                // The last step says so.
+            }
+            member.fixture.put("k0", "w");
+        }
 
         assertThat(member.fixture.store.hasher().compactionsNewestFirst())
                 .startsWith(new StoreHash(1799377551, 101, 102));

@@ -43,6 +43,30 @@ final class CompactionRunnerTest {
     }
 
     @Test
+    void a_large_step_goes_in_pieces_that_come_sooner_while_somebody_waits() {
+        int piece = CompactionRunner.PIECE_ROWS_MAX;
+        var large =
+                new CompactionRunner(
+                        member.store,
+                        new CompactionSettings(4 * piece, PAUSE_MILLIS, null),
+                        executor.scheduler(),
+                        failures::add);
+        putVersions(5 * piece);
+        compact(5 * piece + 1);
+        large.wake();
+        executor.runDue();
+        assertThat(large.removedVersions()).isEqualTo(piece - 1);
+        large.removed(5 * piece + 1);
+
+        executor.passMillis(CompactionRunner.PIECE_PAUSE_MILLIS);
+        assertThat(large.removedVersions()).isEqualTo(2 * piece - 1);
+        executor.passMillis(2 * CompactionRunner.HURRIED_PAUSE_MILLIS + PAUSE_MILLIS - 1);
+        assertThat(large.removedVersions()).isEqualTo(4 * piece - 1);
+        executor.passMillis(1);
+        assertThat(historyRows()).isEqualTo(1);
+    }
+
+    @Test
     void a_waiter_is_answered_when_its_versions_are_gone() {
         putVersions(10);
         compact(11);
