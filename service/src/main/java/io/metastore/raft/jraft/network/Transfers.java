@@ -93,13 +93,19 @@ public final class Transfers {
 
         private String text(String verb) {
             long total = transfer.totalBytes();
-            return "%s a snapshot %s member %x: %d%s MiB"
+            int shift = Math.max(total, transfer.bytes()) < 1 << 20 ? 10 : 20;
+            return "%s a snapshot %s member %x: %d%s %s"
                     .formatted(
                             verb,
                             transfer.sending() ? "to" : "from",
                             transfer.memberId(),
-                            transfer.bytes() >> 20,
-                            total == 0 ? "" : " of " + (total >> 20));
+                            roundedUp(transfer.bytes(), shift),
+                            total == 0 ? "" : " of " + roundedUp(total, shift),
+                            shift == 10 ? "KiB" : "MiB");
+        }
+
+        private static long roundedUp(long bytes, int shift) {
+            return -(-bytes >> shift);
         }
     }
 }

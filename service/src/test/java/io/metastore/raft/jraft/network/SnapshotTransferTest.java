@@ -365,6 +365,13 @@ final class SnapshotTransferTest {
     }
 
     @Test
+    void the_log_tells_the_size_of_a_small_snapshot() {
+        transfers.begin(new SnapshotTransfer(LEADER, false, 0, 2500));
+
+        assertThat(log).containsExactly("receiving a snapshot from member a: 0 of 3 KiB");
+    }
+
+    @Test
     void only_an_offer_that_is_fetched_counts() throws Exception {
         try (SnapshotReader offered = leader.open()) {
             offered.generateURIForCopy();
