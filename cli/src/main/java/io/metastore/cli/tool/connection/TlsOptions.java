@@ -11,9 +11,12 @@ import io.metastore.tls.TrustSettings;
 import io.metastore.tls.UnusableCertificateException;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslProvider;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -51,6 +54,9 @@ final class TlsOptions {
 
     private @Nullable SslContext context;
 
+    /** When the files of the context were last changed. */
+    private List<Long> changed = List.of();
+
     /** The options of a command that reads its flags itself. */
     static TlsOptions of(UnaryOperator<String> flags) {
         var options = new TlsOptions();
@@ -76,15 +82,23 @@ final class TlsOptions {
     }
 
     /**
-     * The context for all connections of the command.
+     * The context for all connections of the command. It is made again when a file has changed,
+     * because a command can run longer than its certificate is valid.
      *
      * @throws ToolFailure if a file cannot be used
      */
     SslContext context() {
-        if (context == null) {
+        // A pipe can be read only once.
+        List<Long> times =
+                Stream.of(authorities, certificate, key)
+                        .filter(file -> file != null && Files.isRegularFile(file))
+                        .map(file -> file.toFile().lastModified())
+                        .toList();
+        if (context == null || !times.equals(changed)) {
             try {
                 var builder = ClientContext.builder(identity(), trust());
                 context = GrpcSslContexts.configure(builder, SslProvider.JDK).build();
+                changed = times;
             } catch (UnusableCertificateException | SSLException e) {
                 throw new ToolFailure(String.valueOf(e.getMessage()), e);
             }

@@ -20,7 +20,10 @@ import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -137,6 +140,25 @@ final class MemberPagesTest {
         var unverified =
                 Map.of("insecure-skip-tls-verify", "true", "cert", certificate, "key", key);
         assertThat(read("localhost", unverified)).isEqualTo("3.7.3");
+    }
+
+    @Test
+    void a_new_connection_uses_a_renewed_certificate() throws Exception {
+        var other = CertificateAuthority.create("Other", DAY, Clock.systemUTC());
+        PemFiles.write(files("bob"), other.issue(CertificateProfile.client("bob", DAY)), false);
+        Files.setLastModifiedTime(file("bob.crt"), FileTime.fromMillis(0));
+        Map<String, String> flags = alice();
+        TlsOptions tls =
+                TlsOptions.of(name -> flags.getOrDefault(name, "").replace("alice.", "bob."));
+        Endpoint endpoint = Endpoint.parse("https://127.0.0.1:" + member.getAddress().getPort());
+        assertThatThrownBy(() -> new MemberPages(tls, 20_000).read(endpoint, "/version", "bob"));
+        assertThat(tls.context()).isSameAs(tls.context());
+
+        Files.copy(file("alice.crt"), file("bob.crt"), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(file("alice.key"), file("bob.key"), StandardCopyOption.REPLACE_EXISTING);
+
+        assertThat(new MemberPages(tls, 20_000).read(endpoint, "/version", "bob"))
+                .isEqualTo("3.7.3");
     }
 
     @Test
