@@ -22,6 +22,10 @@ spec:
       name: "Desired"
       priority: 0
       type: "integer"
+    - jsonPath: ".status.backup.restorableUntil"
+      name: "Restorable"
+      priority: 1
+      type: "string"
     - jsonPath: ".status.conditions[?(@.type==\"Available\")].status"
       name: "Available"
       priority: 0
@@ -127,13 +131,82 @@ spec:
                     type: "array"
                 type: "object"
               backup:
-                description: "Scheduled backups."
+                description: "Scheduled and continuous backups."
                 properties:
                   claimName:
                     description: "Persistent volume claim to store the backups on."
                     maxLength: 253
                     minLength: 1
                     type: "string"
+                  continuous:
+                    description: "Keeps every change, so that any second can be restored;\
+                      \ {} is enough."
+                    properties:
+                      baseEvery:
+                        description: "How often a snapshot is stored (default: 6h)."
+                        maxLength: 16
+                        type: "string"
+                      directory:
+                        description: "Directory on the claim or below the prefix (default:\
+                          \ the name of the cluster and -continuous)."
+                        maxLength: 128
+                        minLength: 1
+                        pattern: "^[A-Za-z0-9_][A-Za-z0-9_.-]*$"
+                        type: "string"
+                      interval:
+                        description: "How often changes are stored. A disaster loses\
+                          \ this much (default: 5s)."
+                        maxLength: 16
+                        type: "string"
+                      keep:
+                        description: "How far back a restore must be possible (default:\
+                          \ 7d)."
+                        maxLength: 16
+                        type: "string"
+                      keySecret:
+                        description: "Secret in the same namespace whose entry backup.key\
+                          \ encrypts the backup: 32 random bytes in base64 or hexadecimal."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                      resources:
+                        description: "Resource requests and limits of the agent."
+                        properties:
+                          claims:
+                            items:
+                              properties:
+                                name:
+                                  type: "string"
+                                request:
+                                  type: "string"
+                              type: "object"
+                            type: "array"
+                          limits:
+                            additionalProperties:
+                              anyOf:
+                              - type: "integer"
+                              - type: "string"
+                              x-kubernetes-int-or-string: true
+                            type: "object"
+                          requests:
+                            additionalProperties:
+                              anyOf:
+                              - type: "integer"
+                              - type: "string"
+                              x-kubernetes-int-or-string: true
+                            type: "object"
+                        type: "object"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "interval must be a whole number with the unit s, m,\
+                        \ h or d, such as 5s"
+                      rule: "!has(self.interval) || self.interval.matches('^[1-9][0-9]{0,4}[smhd]$')"
+                    - message: "baseEvery must be a whole number with the unit s,\
+                        \ m, h or d, such as 6h"
+                      rule: "!has(self.baseEvery) || self.baseEvery.matches('^[1-9][0-9]{0,4}[smhd]$')"
+                    - message: "keep must be a whole number with the unit s, m, h\
+                        \ or d, such as 7d"
+                      rule: "!has(self.keep) || self.keep.matches('^[1-9][0-9]{0,4}[smhd]$')"
                   keep:
                     default: 7
                     description: "Number of complete backups to keep."
@@ -198,12 +271,12 @@ spec:
                       *|(0?[1-9]|1[0-2])(-(0?[1-9]|1[0-2]))?)(/[1-9][0-9]?)?)* (\\\
                       *|[0-7](-[0-7])?)(/[1-9][0-9]?)?(,(\\*|[0-7](-[0-7])?)(/[1-9][0-9]?)?)*$"
                     type: "string"
-                required:
-                - "schedule"
                 type: "object"
                 x-kubernetes-validations:
                 - message: "set either claimName or s3"
                   rule: "has(self.claimName) != has(self.s3)"
+                - message: "set schedule, continuous or both"
+                  rule: "has(self.schedule) || has(self.continuous)"
               image:
                 description: "Image of the members (default: set by the operator)."
                 maxLength: 512
@@ -826,10 +899,17 @@ spec:
                     minLength: 1
                     type: "string"
                   file:
-                    description: "File name of the backup."
+                    description: "File name of the backup, or directory of a continuous\
+                      \ backup."
                     maxLength: 255
                     minLength: 1
                     pattern: "^[A-Za-z0-9_][A-Za-z0-9_./-]*$"
+                    type: "string"
+                  keySecret:
+                    description: "Secret whose entry backup.key has encrypted the\
+                      \ continuous backup."
+                    maxLength: 253
+                    minLength: 1
                     type: "string"
                   s3:
                     description: "S3 bucket that contains the backup, instead of a\
@@ -875,12 +955,29 @@ spec:
                     required:
                     - "bucket"
                     type: "object"
+                  timeline:
+                    description: "Timeline, if several have the revision."
+                    minimum: 1.0
+                    type: "integer"
+                  toRevision:
+                    description: "Revision to restore, instead of a time."
+                    minimum: 1.0
+                    type: "integer"
+                  toTime:
+                    description: "Time to restore from a continuous backup, such as\
+                      \ 2027-01-05T09:41:07Z (default: the newest)."
+                    maxLength: 40
+                    type: "string"
                 required:
                 - "file"
                 type: "object"
                 x-kubernetes-validations:
                 - message: "set either claimName or s3"
                   rule: "has(self.claimName) != has(self.s3)"
+                - message: "set either toTime or toRevision, not both"
+                  rule: "!(has(self.toTime) && has(self.toRevision))"
+                - message: "toTime must have a date and a zone, such as 2027-01-05T09:41:07Z"
+                  rule: "!has(self.toTime) || self.toTime.matches('^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]([.][0-9]+)?(Z|[+-][01][0-9]:[0-5][0-9])$')"
               storage:
                 default: {}
                 description: "Storage engine and volumes of the members."
@@ -1024,6 +1121,17 @@ spec:
               rule: "!has(self.auth) || has(self.tls)"
           status:
             properties:
+              backup:
+                description: "The continuous backup."
+                properties:
+                  location:
+                    description: "Location: pvc://claim/directory or s3://bucket/prefix."
+                    type: "string"
+                  restorableUntil:
+                    description: "The latest time that restore.toTime is known to\
+                      \ accept."
+                    type: "string"
+                type: "object"
               clusterId:
                 description: "ID of the cluster in hexadecimal."
                 type: "string"

@@ -27,7 +27,11 @@ rules:
     verbs: [get, list, watch, create, patch]
   - apiGroups: [""]
     resources: [services]
-    verbs: [list, watch, create, patch]
+    verbs: [list, watch, create, patch, delete]
+  # The agent of a continuous backup, which is removed together with its service.
+  - apiGroups: [apps]
+    resources: [deployments]
+    verbs: [list, watch, create, patch, delete]
   # Deleting a pod is how it is restarted with another template.
   - apiGroups: [""]
     resources: [pods]

@@ -13,6 +13,8 @@ spec:
   backup:
     schedule: "0 3 * * *"
     keep: 7
+    # Also keeps every change, so that any second of the last seven days can be restored.
+    continuous: {keep: 7d}
     s3:
       bucket: backups
       # Each cluster its own, so that none writes over another's.

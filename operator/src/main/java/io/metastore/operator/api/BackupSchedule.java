@@ -5,16 +5,17 @@ import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
-import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import org.jspecify.annotations.Nullable;
 
-/** A schedule for backups. */
+/** The backups of a cluster: scheduled, continuous or both. */
 @ValidationRule(value = BackupPlace.ONE_PLACE, message = BackupPlace.ONE_PLACE_MESSAGE)
+@ValidationRule(
+        value = "has(self.schedule) || has(self.continuous)",
+        message = "set schedule, continuous or both")
 public record BackupSchedule(
-        @Required
-                @Size(min = 9, max = 128)
+        @Size(min = 9, max = 128)
                 @Pattern(CronFields.PATTERN)
                 @JsonPropertyDescription(
                         "Cron schedule in UTC: minute, hour, day of month, month, day of week.")
@@ -28,7 +29,10 @@ public record BackupSchedule(
                 @Max(100)
                 @Default("7")
                 @JsonPropertyDescription("Number of complete backups to keep.")
-                @Nullable Integer keep)
+                @Nullable Integer keep,
+        @JsonPropertyDescription(
+                        "Keeps every change, so that any second can be restored; {} is enough.")
+                @Nullable ContinuousBackup continuous)
         implements BackupPlace {
 
     private static final int KEEP = 7;

@@ -91,7 +91,8 @@ public record ClusterSpec(
         @JsonPropertyDescription("Encrypts all connections; {} is enough.") @Nullable TlsSpec tls,
         @JsonPropertyDescription("Turns authentication on, with these users and roles.")
                 @Nullable AuthSpec auth,
-        @JsonPropertyDescription("Scheduled backups.") @Nullable BackupSchedule backup,
+        @JsonPropertyDescription("Scheduled and continuous backups.")
+                @Nullable BackupSchedule backup,
         @JsonPropertyDescription("Backup to create the cluster from.")
                 @Nullable RestoreSource restore,
         @Default("false")

@@ -33,5 +33,6 @@ public record ClusterStatus(
         @JsonPropertyDescription("What the operator is doing or waiting for.")
                 @Nullable String step,
         @JsonPropertyDescription("Latest complete backup.") @Nullable LastBackup lastBackup,
+        @JsonPropertyDescription("The continuous backup.") @Nullable ContinuousStatus backup,
         @Nullable List<MemberStatus> members,
         @Nullable List<Condition> conditions) {}

@@ -42,6 +42,10 @@ import io.fabric8.kubernetes.model.annotation.Version;
         jsonPath = ".status.level",
         type = AdditionalPrinterColumn.Type.INTEGER,
         priority = 1)
+@AdditionalPrinterColumn(
+        name = "Restorable",
+        jsonPath = ".status.backup.restorableUntil",
+        priority = 1)
 @AdditionalPrinterColumn(name = "Step", jsonPath = ".status.step")
 @AdditionalPrinterColumn(
         name = "Age",

@@ -2,12 +2,15 @@ package io.metastore.operator.manifest;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.metastore.operator.api.BackupPlace;
 import io.metastore.operator.api.S3Storage;
 import io.metastore.operator.manifest.ToolJobs.Mount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a tool accesses a backup.
@@ -19,6 +22,8 @@ record BackupAccess(
         String address, List<String> options, List<EnvVar> variables, List<Mount> mounts) {
     private static final String VOLUME = "backup";
     private static final String DIRECTORY = "/backup";
+    private static final String KEY_DIRECTORY = "/etc/metastore/key";
+    private static final String KEY_FILE = "backup.key";
 
     static BackupAccess to(BackupPlace place, String file, boolean readOnly) {
         S3Storage bucket = place.s3();
@@ -31,6 +36,41 @@ record BackupAccess(
                 List.of(),
                 List.of(),
                 List.of(Mount.claim(VOLUME, DIRECTORY, place.claimName(), readOnly)));
+    }
+
+    /** Adds the key of a continuous backup, if it has one. */
+    BackupAccess withKey(@Nullable String secret) {
+        if (secret == null) {
+            return this;
+        }
+        Volume volume =
+                new VolumeBuilder()
+                        .withName("key")
+                        .withNewSecret()
+                        .withSecretName(secret)
+                        .addNewItem()
+                        .withKey(KEY_FILE)
+                        .withPath(KEY_FILE)
+                        .endItem()
+                        .endSecret()
+                        .build();
+        return with(
+                List.of("--key-file=" + KEY_DIRECTORY + "/" + KEY_FILE),
+                new Mount(volume, KEY_DIRECTORY));
+    }
+
+    /** Only root may back up a cluster with authentication. */
+    BackupAccess asRoot(Names names) {
+        return names.tls()
+                ? with(
+                        TlsSecrets.toolFlags(),
+                        new Mount(TlsSecrets.volume(names.rootSecret()), TlsSecrets.MOUNT))
+                : this;
+    }
+
+    private BackupAccess with(List<String> flags, Mount mount) {
+        return new BackupAccess(
+                address, joined(flags, options), variables, joined(mounts, List.of(mount)));
     }
 
     private static List<String> options(S3Storage bucket) {

@@ -7,7 +7,6 @@ import io.metastore.operator.api.BackupSchedule;
 import io.metastore.operator.api.BackupSpec;
 import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.MetaStoreCluster;
-import io.metastore.operator.manifest.ToolJobs.Mount;
 import io.metastore.operator.manifest.ToolJobs.Tool;
 import java.time.Instant;
 import java.util.List;
@@ -58,8 +57,8 @@ public final class Backups {
     }
 
     public static Job job(MetaStoreBackup backup, MetaStoreCluster cluster, Images images) {
-        BackupAccess access = BackupAccess.to(backup.getSpec(), file(backup), false);
         Names names = Names.of(cluster);
+        BackupAccess access = BackupAccess.to(backup.getSpec(), file(backup), false).asRoot(names);
         List<String> args =
                 List.of(
                         "snapshot",
@@ -67,8 +66,6 @@ public final class Backups {
                         access.address(),
                         "--force",
                         "--endpoints=" + names.clientUrl());
-        // Only root may back up a cluster with authentication.
-        Mount certificate = new Mount(TlsSecrets.volume(names.rootSecret()), TlsSecrets.MOUNT);
         Job job =
                 ToolJobs.job(
                         metadata(backup, cluster),
@@ -76,16 +73,10 @@ public final class Backups {
                         images,
                         new Tool(
                                 COMPONENT,
-                                BackupAccess.joined(
-                                        args,
-                                        BackupAccess.joined(
-                                                names.tls() ? TlsSecrets.toolFlags() : List.of(),
-                                                access.options())),
+                                BackupAccess.joined(args, access.options()),
                                 access.variables(),
                                 ToolJobs.smallResources(),
-                                names.tls()
-                                        ? BackupAccess.joined(access.mounts(), List.of(certificate))
-                                        : access.mounts()),
+                                access.mounts()),
                         JobOverrides.besideMembers(cluster.getSpec().podOrNone()));
         job.getSpec().setActiveDeadlineSeconds(JOB_SECONDS_MAX);
         return job;

@@ -180,7 +180,7 @@ final class MemberContainer {
                 .build();
     }
 
-    private static ContainerPort port(String name, int number) {
+    static ContainerPort port(String name, int number) {
         return new ContainerPortBuilder()
                 .withName(name)
                 .withProtocol("TCP")
@@ -188,7 +188,7 @@ final class MemberContainer {
                 .build();
     }
 
-    private static Probe probe(String path, int periodSeconds, int failuresMax) {
+    static Probe probe(String path, int periodSeconds, int failuresMax) {
         return new ProbeBuilder()
                 .withNewHttpGet()
                 .withPath(path)

@@ -101,6 +101,11 @@ public record Names(String namespace, String cluster, boolean tls) {
         return cluster + "-metrics";
     }
 
+    /** The deployment and the service of the continuous backup. */
+    public String backupAgent() {
+        return cluster + "-backup-agent";
+    }
+
     public String joinList() {
         return cluster + "-join";
     }

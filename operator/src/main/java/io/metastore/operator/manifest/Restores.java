@@ -5,6 +5,7 @@ import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.RestoreSource;
 import io.metastore.operator.manifest.ToolJobs.Mount;
 import io.metastore.operator.manifest.ToolJobs.Tool;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -15,17 +16,23 @@ public final class Restores {
     public static Job job(MetaStoreCluster cluster, Images images) {
         Names names = Names.of(cluster);
         RestoreSource source = Objects.requireNonNull(cluster.getSpec().restore(), "spec.restore");
-        BackupAccess access = BackupAccess.to(source, String.valueOf(source.file()), true);
+        BackupAccess access =
+                BackupAccess.to(source, String.valueOf(source.file()), true)
+                        .withKey(source.keySecret());
         List<String> args =
-                List.of(
-                        "snapshot",
-                        "restore",
-                        access.address(),
-                        "--data-dir=" + MemberContainer.DATA_DIRECTORY,
-                        "--name=" + names.pod(0),
-                        "--initial-cluster=%s=%s".formatted(names.pod(0), names.peerUrl(0)),
-                        "--initial-advertise-peer-urls=" + names.peerUrl(0),
-                        "--initial-cluster-token=" + names.token());
+                new ArrayList<>(
+                        List.of(
+                                "snapshot",
+                                "restore",
+                                access.address(),
+                                "--data-dir=" + MemberContainer.DATA_DIRECTORY,
+                                "--name=" + names.pod(0),
+                                "--initial-cluster=%s=%s".formatted(names.pod(0), names.peerUrl(0)),
+                                "--initial-advertise-peer-urls=" + names.peerUrl(0),
+                                "--initial-cluster-token=" + names.token()));
+        args.addAll(ToolJobs.flag("to-time", source.toTime()));
+        args.addAll(ToolJobs.flag("to-revision", source.toRevision()));
+        args.addAll(ToolJobs.flag("timeline", source.timeline()));
         Mount data = Mount.claim(Names.VOLUME, MemberContainer.MOUNT, names.claim(0), false);
         return ToolJobs.job(
                 Owner.metadata(cluster, names.restoreJob()),

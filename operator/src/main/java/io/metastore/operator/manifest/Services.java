@@ -5,8 +5,9 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.metastore.operator.api.MetaStoreCluster;
+import java.util.Map;
 
-/** The three services of a cluster. */
+/** The services of a cluster. */
 public final class Services {
     private static final String NO_ADDRESS = "None";
 
@@ -45,13 +46,23 @@ public final class Services {
     /** Addresses of the individual members, for collecting metrics. */
     public static Service metrics(MetaStoreCluster cluster) {
         Names names = Names.of(cluster);
+        return metrics(cluster, names.metricsService(), names.selector());
+    }
+
+    /** The address of the agent of the continuous backup, for collecting metrics. */
+    public static Service backupAgent(MetaStoreCluster cluster) {
+        return metrics(cluster, Names.of(cluster).backupAgent(), BackupAgents.selector(cluster));
+    }
+
+    private static Service metrics(
+            MetaStoreCluster cluster, String name, Map<String, String> pods) {
         Service service =
                 new ServiceBuilder()
-                        .withMetadata(Owner.metadata(cluster, names.metricsService()))
+                        .withMetadata(Owner.metadata(cluster, name))
                         .withNewSpec()
                         .withClusterIP(NO_ADDRESS)
                         .withPublishNotReadyAddresses(true)
-                        .withSelector(names.selector())
+                        .withSelector(pods)
                         .withPorts(port("metrics", Ports.METRICS))
                         .endSpec()
                         .build();

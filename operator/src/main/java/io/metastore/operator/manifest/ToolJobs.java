@@ -64,6 +64,11 @@ final class ToolJobs {
         return labels;
     }
 
+    /** A flag, or none without a value. */
+    static List<String> flag(String name, @Nullable Object value) {
+        return value == null ? List.of() : List.of("--%s=%s".formatted(name, value));
+    }
+
     /** For tools that hold no data in memory. Backups are streamed. */
     static ResourceRequirements smallResources() {
         return new ResourceRequirementsBuilder()
@@ -88,7 +93,7 @@ final class ToolJobs {
                 .build();
     }
 
-    private static PodTemplateSpec template(
+    static PodTemplateSpec template(
             MetaStoreCluster cluster, Images images, Tool tool, JobOverrides overrides) {
         PodOverrides pod = cluster.getSpec().podOrNone();
         Map<String, String> labels = new TreeMap<>(overrides.labels());

@@ -32,10 +32,12 @@ import org.jspecify.annotations.Nullable;
 public class BackupScheduler {
     private final KubernetesClient client;
     private final Clock clock;
+    private final AgentObserver agents;
 
     BackupScheduler(KubernetesClient client, Clock clock) {
         this.client = client;
         this.clock = clock;
+        this.agents = new AgentObserver(client, clock);
     }
 
     /** All backups of a cluster, scheduled or not. */
@@ -53,7 +55,7 @@ public class BackupScheduler {
      */
     void keep(MetaStoreCluster cluster, List<MetaStoreBackup> present) {
         @Nullable BackupSchedule desired = cluster.getSpec().backup();
-        if (desired == null) {
+        if (desired == null || desired.schedule() == null) {
             return;
         }
         BackupPlan plan =
@@ -66,8 +68,17 @@ public class BackupScheduler {
         plan.steps(scheduled, clock.instant()).forEach(step -> take(step, cluster));
     }
 
+    /**
+     * What can be restored.
+     *
+     * @param present all backups of the cluster
+     */
+    BackupState state(MetaStoreCluster cluster, List<MetaStoreBackup> present) {
+        return new BackupState(newest(present), agents.observe(cluster));
+    }
+
     /** The latest complete backup. */
-    static Optional<LastBackup> newest(List<MetaStoreBackup> backups) {
+    private static Optional<LastBackup> newest(List<MetaStoreBackup> backups) {
         return backups.stream()
                 .filter(backup -> state(backup.getStatus()) == ScheduledBackup.State.COMPLETED)
                 .max(

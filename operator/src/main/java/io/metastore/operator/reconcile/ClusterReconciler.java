@@ -26,6 +26,9 @@ import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberCallException;
 import io.metastore.operator.plan.Decision;
 import io.metastore.operator.plan.Planner;
+import io.metastore.operator.reconcile.dependent.BackupAgent;
+import io.metastore.operator.reconcile.dependent.BackupAgentService;
+import io.metastore.operator.reconcile.dependent.BackupAgentWanted;
 import io.metastore.operator.reconcile.dependent.ClientService;
 import io.metastore.operator.reconcile.dependent.DisruptionBudget;
 import io.metastore.operator.reconcile.dependent.MetricsMonitor;
@@ -48,6 +51,10 @@ import java.util.Set;
             @Dependent(type = MetricsService.class),
             @Dependent(type = DisruptionBudget.class),
             @Dependent(type = PeerPolicy.class, reconcilePrecondition = PeerPolicyWanted.class),
+            @Dependent(type = BackupAgent.class, reconcilePrecondition = BackupAgentWanted.class),
+            @Dependent(
+                    type = BackupAgentService.class,
+                    reconcilePrecondition = BackupAgentWanted.class),
             @Dependent(type = MetricsMonitor.class, activationCondition = MonitoringInstalled.class)
         })
 @ControllerConfiguration(name = ClusterReconciler.NAME)
@@ -156,7 +163,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
                         cluster,
                         observation,
                         outcome,
-                        BackupScheduler.newest(backups),
+                        backupScheduler.state(cluster, backups),
                         security.separation(cluster));
         return answer(cluster, status).rescheduleAfter(pause(outcome));
     }

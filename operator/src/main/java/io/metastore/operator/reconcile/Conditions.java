@@ -67,6 +67,11 @@ final class Conditions {
                 separation.message());
     }
 
+    Condition of(BackupState.Continuous backup) {
+        return condition(
+                BackupState.CONDITION, backup.current(), backup.reason(), backup.message());
+    }
+
     private Condition condition(String type, boolean holds, String reason, String message) {
         return condition(type, holds ? "True" : "False", reason, message);
     }

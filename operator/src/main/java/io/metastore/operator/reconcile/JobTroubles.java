@@ -43,6 +43,17 @@ final class JobTroubles {
                 .map(JobTroubles::start);
     }
 
+    /** Why a pod that is restarted after each failure does not run; empty if nothing is known. */
+    Optional<String> of(Pod pod) {
+        if ("Pending".equals(pod.getStatus().getPhase())) {
+            return obstacle(pod).map(JobTroubles::start);
+        }
+        return printed(
+                pod.getStatus().getContainerStatuses().stream()
+                        .map(ContainerStatus::getLastState)
+                        .filter(Objects::nonNull));
+    }
+
     private Optional<String> obstacle(Pod pod) {
         Stream<String> unscheduled =
                 pod.getStatus().getConditions().stream()
@@ -59,23 +70,24 @@ final class JobTroubles {
 
     /** The last lines that a pod of a failed job has printed, or else what Kubernetes says. */
     String lastWords(Job job) {
-        Stream<String> printed =
-                pods(job).stream()
-                        .flatMap(JobTroubles::states)
-                        .map(ContainerState::getTerminated)
-                        .filter(Objects::nonNull)
-                        .map(ContainerStateTerminated::getMessage)
-                        .filter(Objects::nonNull)
-                        .map(JobTroubles::withoutJavaOptions);
         Stream<String> said =
                 job.getStatus().getConditions().stream().map(JobCondition::getMessage);
-        return firstText(printed)
-                .map(m -> m.substring(Math.max(0, m.length() - MESSAGE_LENGTH_MAX)))
+        return printed(pods(job).stream().flatMap(JobTroubles::states))
                 .orElseGet(
                         () ->
                                 firstText(said).map(text -> text + "; ").orElse("")
                                         + "see job "
                                         + job.getMetadata().getName());
+    }
+
+    private static Optional<String> printed(Stream<ContainerState> states) {
+        return firstText(
+                        states.map(ContainerState::getTerminated)
+                                .filter(Objects::nonNull)
+                                .map(ContainerStateTerminated::getMessage)
+                                .filter(Objects::nonNull)
+                                .map(JobTroubles::withoutJavaOptions))
+                .map(m -> m.substring(Math.max(0, m.length() - MESSAGE_LENGTH_MAX)));
     }
 
     /** Java prints the options from its variables, which can contain passwords. */

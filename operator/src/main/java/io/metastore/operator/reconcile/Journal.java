@@ -49,6 +49,20 @@ public class Journal {
         }
     }
 
+    /** Reports a continuous backup once when it falls behind. */
+    void record(MetaStoreCluster cluster, BackupState.Continuous backup) {
+        boolean said =
+                Optional.ofNullable(cluster.getStatus())
+                        .flatMap(
+                                before ->
+                                        Conditions.find(before.conditions(), BackupState.CONDITION))
+                        .filter(condition -> condition.getStatus().equals("False"))
+                        .isPresent();
+        if (backup.current().equals("False") && !said) {
+            events.tell(cluster, "BackupBehind", backup.message(), true);
+        }
+    }
+
     /** Whether the status already contains this message, because a step can fail repeatedly. */
     private static boolean isSaid(MetaStoreCluster cluster, Outcome outcome) {
         @Nullable ClusterStatus before = cluster.getStatus();

@@ -1,7 +1,6 @@
 package io.metastore.operator.reconcile;
 
 import io.metastore.operator.api.ClusterStatus;
-import io.metastore.operator.api.LastBackup;
 import io.metastore.operator.api.MetaStoreCluster;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
@@ -23,12 +22,12 @@ public class Reporter {
             MetaStoreCluster cluster,
             Observation observation,
             Outcome outcome,
-            Optional<LastBackup> lastBackup,
+            BackupState backups,
             Optional<Separation> separation) {
         journal.record(cluster, outcome);
         journal.record(cluster, observation.image().verdict());
-        ClusterStatus status =
-                statuses.status(cluster, observation, outcome, lastBackup, separation);
+        backups.continuous().ifPresent(backup -> journal.record(cluster, backup));
+        ClusterStatus status = statuses.status(cluster, observation, outcome, backups, separation);
         gauges.show(cluster, status);
         return status;
     }

@@ -2,7 +2,6 @@ package io.metastore.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.metastore.operator.api.ClusterStatus;
-import io.metastore.operator.api.LastBackup;
 import io.metastore.operator.api.MemberStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.member.MemberEntry;
@@ -32,7 +31,7 @@ public class StatusFactory {
             MetaStoreCluster cluster,
             Observation observation,
             Outcome outcome,
-            Optional<LastBackup> lastBackup,
+            BackupState backups,
             Optional<Separation> separation) {
         @Nullable ClusterStatus before = cluster.getStatus();
         Long generation = cluster.getMetadata().getGeneration();
@@ -46,6 +45,7 @@ public class StatusFactory {
         all.add(conditions.of(observation.image().verdict()));
         levels.ifPresent(
                 known -> all.add(conditions.of(known, cluster.getSpec().finishOrDefault())));
+        backups.continuous().map(conditions::of).ifPresent(all::add);
         return new ClusterStatus(
                 generation,
                 observation.state().pods().size(),
@@ -66,7 +66,8 @@ public class StatusFactory {
                         .findFirst()
                         .orElse(null),
                 outcome.text(),
-                lastBackup.orElse(null),
+                backups.last().orElse(null),
+                backups.continuous().map(BackupState.Continuous::status).orElse(null),
                 members.isEmpty() && before != null ? silent(before) : members,
                 all);
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
@@ -27,6 +28,11 @@ final class Kv {
                         .setValue(ByteString.copyFromUtf8(value))
                         .build();
         call(channel, kv -> kv.put(request).getHeader().getRevision());
+    }
+
+    static void delete(ManagedChannel channel, String key) {
+        var request = DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
+        call(channel, kv -> kv.deleteRange(request).getDeleted());
     }
 
     /** The value of a key; empty when there is none or nobody answers. */

@@ -9,6 +9,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.operator.api.BackupPhase;
 import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.ContinuousStatus;
 import io.metastore.operator.api.MemberStatus;
 import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.certificate.Authority;
@@ -20,12 +21,15 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.security.cert.Certificate;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,6 +70,8 @@ final class OperatorIT {
     private static OperatorProcess first;
     private static OperatorProcess second;
     private static String firstScheduled;
+    private static Instant beforeDeletion;
+    private static Instant afterDeletion;
 
     /**
      * An admission plugin that is off here asks whether a maker of owner references may do this.
@@ -80,6 +86,13 @@ final class OperatorIT {
         lab = KubeLab.start();
         secure = new SecureCluster(lab, SECURE);
         minio = Minio.start(lab.directory());
+        lab.kubectl(
+                "create",
+                "secret",
+                "generic",
+                "s3",
+                "--from-literal=AWS_ACCESS_KEY_ID=" + Minio.USER,
+                "--from-literal=AWS_SECRET_ACCESS_KEY=" + Minio.PASSWORD);
         first = lab.operator(OPERATOR_NAMESPACE, "operator-0", false);
     }
 
@@ -365,13 +378,6 @@ final class OperatorIT {
     @Test
     @Order(10)
     void a_backup_goes_to_s3_with_the_credentials_of_a_secret() throws Exception {
-        lab.kubectl(
-                "create",
-                "secret",
-                "generic",
-                "s3",
-                "--from-literal=AWS_ACCESS_KEY_ID=" + Minio.USER,
-                "--from-literal=AWS_SECRET_ACCESS_KEY=" + Minio.PASSWORD);
         lab.create(
                 """
                 apiVersion: metastore.io/v1alpha1
@@ -483,8 +489,37 @@ final class OperatorIT {
                 .contains("set either key or prefix");
     }
 
+    /** The agent starts while the next test runs. */
     @Test
     @Order(16)
+    void a_continuous_backup_needs_valid_settings() throws Exception {
+        assertThat(lab.patch(SECURE, "{\"backup\":{\"claimName\":\"a\"}}"))
+                .contains("set schedule, continuous or both");
+        assertThat(patchSecure("{backup: {claimName: a, continuous: {interval: 0s, keep: week}}}"))
+                .contains("interval must be a whole number", "keep must be a whole number");
+        assertThat(patchSecure("{restore: {claimName: a, file: b, toTime: 10m, toRevision: 7}}"))
+                .contains("toTime must have a date and a zone", "either toTime or toRevision");
+
+        lab.kubectl(
+                "create",
+                "secret",
+                "generic",
+                "key",
+                "--from-literal=backup.key=" + "5e".repeat(32));
+        Kv.put(secure.channel(0, "root"), KEY, VALUE);
+        assertThat(
+                        patchSecure(
+                                "{backup: {s3: %s, continuous: {interval: 1s, keySecret: key}}}"
+                                        .formatted(minio.place("team"))))
+                .contains("patched");
+    }
+
+    private static String patchSecure(String yaml) throws Exception {
+        return lab.kubectl("patch", "msc", SECURE, "--type=merge", "-p", "spec: " + yaml);
+    }
+
+    @Test
+    @Order(17)
     void certificates_are_renewed_and_users_added_while_the_members_run() throws Exception {
         List<String> pods = KubeLab.uids(lab.members(SECURE));
         try (Writer writer =
@@ -518,11 +553,22 @@ final class OperatorIT {
                         pod ->
                                 pod.getStatus().getContainerStatuses().get(0).getRestartCount()
                                         == 0);
-        lab.kubectl("delete", "msc", SECURE, "--wait=false");
     }
 
     @Test
-    @Order(17)
+    @Order(18)
+    void a_continuous_backup_runs_when_a_key_is_deleted() throws Exception {
+        awaitRestorable(Instant.EPOCH);
+        // The agent marks each second, so the next one is the first that is sure to have all keys.
+        beforeDeletion = Instant.now().plusSeconds(2).truncatedTo(ChronoUnit.SECONDS);
+        lab.await("that second", () -> Instant.now().isAfter(beforeDeletion));
+        Kv.delete(secure.channel(0, "root"), KEY);
+        assertThat(Kv.get(secure.channel(0, "root"), KEY)).isEmpty();
+        afterDeletion = Instant.now();
+    }
+
+    @Test
+    @Order(19)
     void certificates_are_requested_from_cert_manager_and_open_only_their_cluster()
             throws Exception {
         lab.create(
@@ -557,7 +603,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(18)
+    @Order(20)
     void volumes_that_go_with_their_cluster_survive_its_stateful_set() throws Exception {
         String volume = volumeOfCompany();
         assertThat(volume).endsWith("MetaStoreCluster");
@@ -581,7 +627,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(19)
+    @Order(21)
     void a_restore_whose_pod_is_rejected_says_why() throws Exception {
         lab.create(
                 """
@@ -607,8 +653,56 @@ final class OperatorIT {
         }
     }
 
+    /** The new cluster starts while the next tests run. */
     @Test
-    @Order(20)
+    @Order(22)
+    void a_continuous_backup_advances_until_it_is_removed() throws Exception {
+        awaitRestorable(afterDeletion);
+        assertThat(KubeLab.condition(lab.status(SECURE), "BackupCurrent").getStatus())
+                .isEqualTo("True");
+        assertThat(lab.kubectl("get", "msc", SECURE, "-o", "wide")).contains("RESTORABLE");
+        assertThat(agentObjects()).hasSize(3);
+
+        lab.create(
+                """
+                apiVersion: metastore.io/v1alpha1
+                kind: MetaStoreCluster
+                metadata: {name: rewound, namespace: default}
+                spec:
+                  tls: {}
+                  auth: {}
+                  restore: {file: secure-continuous, toTime: '%s', keySecret: key, s3: %s}
+                """
+                        .formatted(beforeDeletion, minio.place("team")));
+        lab.patch(SECURE, "{\"backup\":null}");
+        lab.await(
+                "no agent", () -> lab.status(SECURE).backup() == null && agentObjects().isEmpty());
+        lab.kubectl("delete", "msc", SECURE, "--wait=false");
+    }
+
+    private static void awaitRestorable(Instant time) throws InterruptedException {
+        lab.await(
+                "a backup beyond " + time,
+                () ->
+                        Optional.ofNullable(lab.status(SECURE).backup())
+                                .map(ContinuousStatus::restorableUntil)
+                                .filter(until -> Instant.parse(until).isAfter(time))
+                                .isPresent());
+    }
+
+    private static List<String> agentObjects() {
+        return Stream.of(
+                        lab.admin().apps().deployments().inNamespace(NAMESPACE).list().getItems(),
+                        lab.admin().services().inNamespace(NAMESPACE).list().getItems(),
+                        lab.admin().pods().inNamespace(NAMESPACE).list().getItems())
+                .flatMap(List::stream)
+                .map(object -> object.getMetadata().getName())
+                .filter(name -> name.startsWith("secure-backup-agent"))
+                .toList();
+    }
+
+    @Test
+    @Order(23)
     void an_operator_for_one_namespace_begins_a_cluster_of_three_with_a_backup() throws Exception {
         second.kill();
         lab.applyOverlay("one-namespace");
@@ -624,7 +718,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(21)
+    @Order(24)
     void a_cluster_begins_with_a_backup_in_s3() throws Exception {
         lab.create(
                 """
@@ -640,7 +734,19 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(22)
+    @Order(25)
+    void a_continuous_backup_brings_a_deleted_key_back_on_all_members() throws Exception {
+        var rewound = new SecureCluster(lab, "rewound");
+
+        lab.await("three members", () -> lab.isSettled("rewound", 3));
+        for (int ordinal = 0; ordinal < 3; ordinal++) {
+            assertThat(Kv.get(rewound.channel(ordinal, "root"), KEY)).isEqualTo(VALUE);
+        }
+        lab.kubectl("delete", "msc", "rewound", "--wait=false");
+    }
+
+    @Test
+    @Order(26)
     void a_cluster_of_the_last_release_is_upgraded_and_then_rejects_that_image() throws Exception {
         assertThat(System.getProperty("e2e.release"))
                 .as("-De2e.release=$(src/test/tools/release.sh)")
@@ -680,7 +786,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(23)
+    @Order(27)
     void the_operator_was_refused_nothing_and_may_nothing_that_it_does_not_do() throws Exception {
         assertThat(lab.rights().refused()).isEmpty();
         assertThat(lab.rights().unused(lab.admin()))

@@ -287,7 +287,7 @@ final class StandInKubelet implements AutoCloseable {
 
     private void report(Pod pod, StandInPod running) {
         boolean ready = running.isReady();
-        if (ready) {
+        if (ready && pod.getMetadata().getLabels().containsValue("member")) {
             readyAddresses.put(clientHost(pod), running.address());
             writeHosts();
         }

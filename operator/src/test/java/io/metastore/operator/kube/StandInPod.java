@@ -133,6 +133,7 @@ final class StandInPod {
         List<String> command = new ArrayList<>(program);
         container.getArgs().forEach(arg -> command.add(resolve(arg, env)));
         ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().put("AWS_EC2_METADATA_DISABLED", "true");
         builder.environment().putAll(env);
         builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));

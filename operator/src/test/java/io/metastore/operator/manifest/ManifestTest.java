@@ -87,6 +87,22 @@ final class ManifestTest {
               auth: {users: [{name: alice}]}
             """;
 
+    private static final String CONTINUOUS =
+            """
+            metadata: {name: secure, namespace: team, uid: 11111111-2222-3333-4444-555555555555}
+            spec:
+              tls: {}
+              backup:
+                s3: {bucket: backups, prefix: team, credentialsSecret: s3-credentials}
+                continuous: {interval: 2s, baseEvery: 1h, keep: 30d, keySecret: backup-key}
+              restore:
+                claimName: backups
+                file: old-continuous
+                toTime: '2027-01-05T09:41:07Z'
+                keySecret: old-key
+              pod: {javaOptions: -Xmx2g -Dhttps.proxyHost=proxy}
+            """;
+
     static Stream<Arguments> manifests() {
         MetaStoreCluster secure = cluster(SECURE);
         List<CertificateProfile> certificates = CertificateProfile.of(secure);
@@ -136,6 +152,9 @@ final class ManifestTest {
                                 Instant.EPOCH,
                                 "small-scheduled-0.db")),
                 Arguments.of("backup-job-s3", Backups.job(backup(TO_S3), inS3, IMAGES)),
+                Arguments.of("backup-agent", BackupAgents.deployment(cluster(CONTINUOUS), IMAGES)),
+                Arguments.of("backup-agent-service", Services.backupAgent(cluster(CONTINUOUS))),
+                Arguments.of("restore-job-to-time", Restores.job(cluster(CONTINUOUS), IMAGES)),
                 Arguments.of("claim", StatefulSets.claim(small, 1, 0xabcL)),
                 Arguments.of("stateful-set-small", StatefulSets.of(small, IMAGES, 1, "10Gi")),
                 Arguments.of("stateful-set-large", StatefulSets.of(large, IMAGES, 5, "50Gi")));
@@ -163,6 +182,10 @@ final class ManifestTest {
                 .isNotEqualTo(before);
         assertThat(MemberPods.templateId(cluster(SMALL.replace("3}", "5}")), IMAGES))
                 .as("more replicas")
+                .isEqualTo(before);
+        String backedUp = SMALL.replace("3}", "3, backup: {claimName: a, continuous: {}}}");
+        assertThat(MemberPods.templateId(cluster(backedUp), IMAGES))
+                .as("a continuous backup")
                 .isEqualTo(before);
         assertThat(MemberPods.templateId(cluster(SMALL), new Images("x", "y")))
                 .as("another image")
@@ -260,6 +283,30 @@ final class ManifestTest {
     void the_certificate_of_the_members_has_their_full_names() {
         assertThat(CertificateProfile.of(cluster(SECURE)).get(0).hosts())
                 .contains("*.secure-peers.team.svc.cluster.local");
+    }
+
+    @Test
+    void an_agent_writes_to_its_directory_on_a_claim_with_its_own_resources() {
+        String backup = "{claimName: a, continuous: {directory: b, resources: {limits: {cpu: 2}}}}";
+        MetaStoreCluster cluster = cluster(SMALL.replace("3}", "3, backup: " + backup + "}"));
+
+        var pod = BackupAgents.deployment(cluster, IMAGES).getSpec().getTemplate().getSpec();
+
+        assertThat(pod.getContainers().get(0).getArgs()).startsWith("backup", "run", "/backup/b");
+        assertThat(pod.getContainers().get(0).getResources().getLimits()).containsOnlyKeys("cpu");
+        assertThat(pod.getVolumes().get(1).getPersistentVolumeClaim().getReadOnly()).isFalse();
+        assertThat(BackupAgents.location(cluster)).contains("pvc://a/b");
+    }
+
+    @Test
+    void a_revision_of_a_timeline_is_restored() {
+        String spec =
+                CONTINUOUS.replaceFirst("toTime.*", "toRevision: 3000000007\n    timeline: 2");
+
+        var pod = Restores.job(cluster(spec), IMAGES).getSpec().getTemplate().getSpec();
+
+        assertThat(pod.getContainers().get(0).getArgs())
+                .contains("--to-revision=3000000007", "--timeline=2");
     }
 
     private static final String TO_S3 = "s3: {bucket: backups, region: eu-central-1}";

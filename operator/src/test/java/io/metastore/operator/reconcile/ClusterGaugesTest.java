@@ -78,6 +78,7 @@ final class ClusterGaugesTest {
                 null,
                 last,
                 null,
+                null,
                 List.of(condition));
     }
 
