@@ -14,15 +14,15 @@ final class PageOutput {
     private final @Nullable WritableByteChannel channel;
     private final int pageBytes;
 
-    /** A reusable buffer for pages without overflow pages. */
-    private final ByteBuffer single;
+    /** Grows to the size of the largest page so far. */
+    private ByteBuffer buffer;
 
     private long nextPage = FREE_LIST_PAGE + 1;
 
     private PageOutput(@Nullable WritableByteChannel channel, int pageBytes) {
         this.channel = channel;
         this.pageBytes = pageBytes;
-        this.single = allocate(pageBytes);
+        this.buffer = allocate(pageBytes);
     }
 
     static PageOutput counting() {
@@ -76,15 +76,15 @@ final class PageOutput {
     }
 
     private ByteBuffer zeroed(int bytes) {
-        if (bytes > pageBytes) {
-            return allocate(bytes);
+        if (bytes > buffer.capacity()) {
+            buffer = allocate(bytes);
         }
-        Arrays.fill(single.array(), (byte) 0);
-        return single.clear();
+        Arrays.fill(buffer.array(), 0, bytes, (byte) 0);
+        return buffer.clear().limit(bytes);
     }
 
     private void writeWhole(ByteBuffer page) throws IOException {
-        page.clear();
+        page.rewind();
         WritableByteChannel out = channel;
         while (out != null && page.hasRemaining()) {
             out.write(page);
