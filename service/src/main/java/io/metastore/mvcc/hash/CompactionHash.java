@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * client asks for it.
  */
 final class CompactionHash {
+    /** A guess, which only decides when a hash is calculated. */
+    private static final int REVISION_BYTES = 1024;
+
     private final StoreHash compared;
     private final @Nullable HistoryPart changes;
     private volatile @Nullable StoreHash etcd;
@@ -44,6 +47,21 @@ final class CompactionHash {
         }
         var sample = new HistorySample(view, scope, sampleBytesMax);
         int sampled = sample.checksum();
+        if (scope.compact() < 0 && scope.revision() > sampleBytesMax / REVISION_BYTES) {
+            // The first compaction of a long history. No older rows precede its changes.
+            int kept =
+                    HistoryHash.ofKept(view, scope.finished(), scope.compact(), scope.revision());
+            return new PendingHash(
+                    scope.compact(),
+                    changes -> {
+                        var etcd =
+                                new StoreHash(
+                                        changes.after(kept), scope.compact(), scope.revision());
+                        done.accept(
+                                new CompactionHash(
+                                        compared(scope, writes, sampled, etcd.hash()), null, etcd));
+                    });
+        }
         if (sample.isWhole() || !HistoryHash.isAnythingKept(view, scope)) {
             StoreHash etcd = HistoryHash.of(view, scope);
             done.accept(

@@ -92,6 +92,7 @@ final class CompactionRunner {
     }
 
     private void step() {
+        long removedBefore = compactor.removedVersions();
         boolean more;
         try {
             more = compactor.step();
@@ -104,7 +105,7 @@ final class CompactionRunner {
         }
         answerWaiters();
         if (more) {
-            thread.after(nextPauseMillis(), this::step);
+            thread.after(nextPauseMillis(compactor.removedVersions() > removedBefore), this::step);
             return;
         }
         pieces = 0;
@@ -118,9 +119,12 @@ final class CompactionRunner {
         thread.execute(this::step);
     }
 
-    private long nextPauseMillis() {
+    private long nextPauseMillis(boolean removed) {
         if (++pieces % piecesPerStep == 0) {
             return pauseMillis;
+        }
+        if (!removed) {
+            return 0;
         }
         synchronized (lock) {
             boolean hurried = again || !waiters.isEmpty();

@@ -224,6 +224,9 @@ final class CompactionHashTest {
             if (random.nextInt(5) < 3) {
                 slow.step();
             }
+            while (i % 25 == 24 && slow.step()) {
+                // A member that is always behind finishes no hash in time.
+            }
             HashAnswer ofSlow = etcd == null ? null : slow.hasher.ofCompaction(etcd.revision());
             if (etcd != null && ofSlow != null && random.nextBoolean()) {
                 compared++;

@@ -67,6 +67,26 @@ final class CompactionRunnerTest {
     }
 
     @Test
+    void pieces_that_remove_nothing_follow_each_other_at_once() {
+        int rows = 2 * CompactionRunner.PIECE_ROWS_MAX;
+        var large =
+                new CompactionRunner(
+                        member.store,
+                        new CompactionSettings(rows, PAUSE_MILLIS, null),
+                        executor.scheduler(),
+                        failures::add);
+        for (int key = 0; key < rows; key++) {
+            member.carryOut(ReplicaFixture.put("k" + key, 0));
+        }
+        compact(rows + 1);
+        CompletableFuture<Void> removed = large.removed(rows + 1).toCompletableFuture();
+
+        executor.runDue();
+
+        assertThat(removed).isCompleted();
+    }
+
+    @Test
     void a_waiter_is_answered_when_its_versions_are_gone() {
         putVersions(10);
         compact(11);
