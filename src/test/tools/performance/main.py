@@ -6,6 +6,7 @@ The exit code is 1 if a request has failed. A missed goal does not change it.
 """
 
 import argparse
+import dataclasses
 import os
 import platform
 import re
@@ -23,7 +24,7 @@ from report import Report
 
 REPOSITORY = Path(__file__).resolve().parents[4]
 PRODUCTS = ["etcd", "memory", "rocksdb"]
-# The store, and beside it a backup and its restored copy.
+# The most is needed by a restore, which runs without the store.
 DISK_FACTOR = 3
 
 
@@ -38,7 +39,8 @@ def parser() -> argparse.ArgumentParser:
     add("--only", default="", metavar="LIST", help="products (etcd,memory,rocksdb) and parts, separated by commas")
     add("--more", action="store_true", help="also the parts that have no place in the manual")
     add("--rounds", type=positive, default=3, metavar="N", help="measurements of which the median counts (3)")
-    add("--warm-up", type=positive, default=110, metavar="SECONDS", help="load after which members count as warm (110)")
+    add("--warm-up", type=positive, metavar="SECONDS",
+        help="load after which three members count as warm (110, with --size 60); a single one gets half of it")
     add("--server", type=Path, default=REPOSITORY / "metastore", metavar="LAUNCHER", help="another build of MetaStore")
     add("--size", type=byte_count, help="bytes of all values, such as 4GB")
     add("--value", type=byte_count, default="4KiB", metavar="SIZE", help="with --size: bytes of a value (4KiB)")
@@ -131,7 +133,9 @@ def main() -> None:
     options = parser().parse_args()
     choose(options)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    timing = Timing(1, 1, 0.5, 1, 0.5, 0) if options.smoke else Timing(warm_up=options.warm_up)
+    timing = Timing(1, 1, 0.5, 1, 0.5, 0) if options.smoke else size.TIMING if options.size else Timing()
+    if options.warm_up and not options.smoke:
+        timing = dataclasses.replace(timing, warm_up=options.warm_up)
     name = "smoke" if options.smoke else f"size-{options.size / 1e9:g}GB" if options.size else "speed"
     report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", [*speed.ROWS, *size.ROWS])
     with tempfile.TemporaryDirectory(prefix="metastore-performance.") as scratch:

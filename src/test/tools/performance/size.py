@@ -5,11 +5,13 @@ import dataclasses
 import json
 import shutil
 import subprocess
+import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from pathlib import Path
 
 import load
-from cluster import Cluster, Failure, Setup, output
+from cluster import Cluster, Failure, Member, Setup, Timing, output
 from relay import Relay
 from report import Report, Row
 
@@ -20,7 +22,7 @@ PARTS = {
     "backup": "`etcdctl snapshot save` beside writes, and the restore",
     "restart": "the start after SIGKILL",
     "transfer": "a new member gets the data",
-    "distant": "the same with a round trip of 40 ms, and with a break in the middle",
+    "distant": "up to 800 MB of the same with a round trip of 40 ms, and with a break in the middle",
 }
 MORE = {
     "watchers": "writes beside 10,000 watchers of other keys",
@@ -37,8 +39,8 @@ ROWS = [
     Row("quota", "Size in use (`dbSizeInUse`), relative to the values", rocksdb="≤ 1"),
     Row("compaction", "CPU time of a compaction after 5,000 writes, s", rocksdb="≤ 0.5"),
     Row("transfer", "A new member gets the data, MB/s", rocksdb="≥ 150"),
-    Row("distant", "The same with a round trip of 40 ms, MB/s", rocksdb="≥ 20"),
-    Row("resume", "Bytes of a transfer that breaks in the middle, relative to a whole one", rocksdb="≤ 1.1"),
+    Row("distant", "A part of that transfer with a round trip of 40 ms, MB/s", rocksdb="≥ 20"),
+    Row("resume", "Bytes sent for a part with a break in the middle, relative to those kept", rocksdb="≤ 1.1"),
     Row("save", "`etcdctl snapshot save` beside 1,000 writes per second, MB/s", rocksdb="≥ 100"),
     Row("beside-save", "p99 of these writes, relative to that without a backup", rocksdb="≤ 2"),
     Row("restore", "Restoring the backup, MB/s", rocksdb="≥ 100"),
@@ -64,6 +66,13 @@ FILL_STEP = 400
 BYTES_PER_SECOND_MIN = 5e6
 # RocksDB merges for minutes after it was filled.
 LONG_PATIENCE = 20
+# Compactions three times as often as in the table of speed allow shorter windows: at 10 s, and then every 5 s.
+COMPACTING = ("-compact", "5s")
+TIMING = Timing(warm_up=60, lead=8, window=15)
+# Before the break of a distant transfer, and again after it.
+DISTANT_BYTES_MAX = 400_000_000
+# A restore has the backup, its sorted rows and a snapshot with each value twice.
+RESTORE_DISK_FACTOR = 4.5
 
 
 @dataclasses.dataclass(frozen=True)
@@ -102,8 +111,8 @@ def measure(setup: Setup, report: Report, product: str, parts: set[str], store: 
         if parts != {"fill"}:
             warm_up(cluster)
         peak = 0
-        # The last one leaves the member behind a relay that is gone.
-        for part in writes, compaction, watchers, upkeep, backup, stream, leases, restart, transfer, distant:
+        # A backup displaces the store from the system's cache, and after a restart the member is no longer warm.
+        for part in writes, compaction, watchers, upkeep, stream, leases, transfer, distant, backup, restart:
             if part.__name__ in parts:
                 peak = max(peak, member.resident_bytes(peak=True))
                 with cluster.part(part.__name__):
@@ -112,6 +121,9 @@ def measure(setup: Setup, report: Report, product: str, parts: set[str], store: 
         cluster.add("peak", peak / 1e6)
         if product == "rocksdb":
             cluster.add("budget", (peak - at_start) / store.budget)
+        if backup_file(cluster).exists():
+            with cluster.part("restore"):
+                restore(cluster, store)
 
 
 def new_cluster(setup: Setup, report: Report, product: str, store: Store) -> Cluster:
@@ -149,8 +161,9 @@ def warm_up(cluster: Cluster) -> None:
     # A single member gets all requests and more of the cores.
     seconds = cluster.setup.timing.warm_up / 2
     cluster.report.say(f"{cluster.product:8}{seconds:g} s of warm-up …")
-    load.once(cluster, seconds=seconds)
-    cluster.settle()
+    load.once(cluster, *COMPACTING, seconds=seconds)
+    # The first compaction reads all that was filled, and may take longer than the warm-up.
+    load.rest(cluster)
 
 
 def writes(cluster: Cluster, store: Store) -> None:
@@ -161,7 +174,7 @@ def writes(cluster: Cluster, store: Store) -> None:
         def both(*flags: object) -> list[load.Window]:
             found = []
             for each in empty, cluster:
-                found.append(load.steady(each, *flags))
+                found.append(load.steady(each, *COMPACTING, *flags))
                 each.settle()
             return found
 
@@ -207,24 +220,39 @@ def upkeep(cluster: Cluster, _: Store) -> None:
         cluster.add(f"beside-{key}", load.p99_beside(cluster, again_and_again) / alone)
 
 
-def backup(cluster: Cluster, store: Store) -> None:
-    directory = cluster.directory / "backup"
-    directory.mkdir()
-    file = directory / "backup.db"
+def backup_file(cluster: Cluster) -> Path:
+    return cluster.directory / "backup.db"
 
+
+def backup(cluster: Cluster, store: Store) -> None:
     def save() -> None:
-        cluster.add("save", store.bytes / 1e6 / timed(lambda: cluster.etcdctl("snapshot", "save", file)))
+        cluster.add("save", store.bytes / 1e6 / timed(lambda: cluster.etcdctl("snapshot", "save", backup_file(cluster))))
+
+    alone = p99_alone(cluster)
+    cluster.add("beside-save", load.p99_beside(cluster, save) / alone)
+
+
+def restore(cluster: Cluster, store: Store) -> None:
+    """Needs the disk space of the member, which it ends."""
+    cluster.members[0].kill()
+    shutil.rmtree(cluster.members[0].data)
+    file, target, ended = backup_file(cluster), cluster.directory / "restored", threading.Event()
+
+    def make_room() -> None:
+        while not ended.wait(0.2):
+            # MetaStore creates this directory when it has read the backup.
+            if (cluster.directory / "restored.new/member").exists():
+                file.unlink(missing_ok=True)
 
     program, flags = (cluster.setup.etcd / "etcdutl", []) if cluster.product == "etcd" else (
         cluster.setup.server, ["--storage", cluster.product])
+    if flags and shutil.disk_usage(cluster.directory).free + file.stat().st_size < RESTORE_DISK_FACTOR * store.bytes:
+        threading.Thread(target=make_room).start()
     try:
-        alone = p99_alone(cluster)
-        cluster.add("beside-save", load.p99_beside(cluster, save) / alone)
-        cluster.settle()
-        seconds = timed(lambda: output([program, "snapshot", "restore", file, "--data-dir", directory / "restored", *flags]))
-        cluster.add("restore", store.bytes / 1e6 / seconds)
+        seconds = timed(lambda: output([program, "snapshot", "restore", file, "--data-dir", target, *flags]))
     finally:
-        shutil.rmtree(directory)
+        ended.set()
+    cluster.add("restore", store.bytes / 1e6 / seconds)
 
 
 def stream(cluster: Cluster, store: Store) -> None:
@@ -254,29 +282,56 @@ def restart(cluster: Cluster, store: Store) -> None:
 
 
 def transfer(cluster: Cluster, store: Store) -> None:
-    cluster.add("transfer", store.bytes / 1e6 / join(cluster, store))
+    """From the start of a learner until it has the latest write."""
+    cluster.settle(LONG_PATIENCE)
+    revision = cluster.ask("put", "latest", "")["header"]["revision"]
+    with learner(cluster) as member:
+        begun = time.monotonic()
+        member.await_ready(store.seconds_max)
+        while cluster.status(member.client)["header"]["revision"] < revision:
+            if time.monotonic() - begun > store.seconds_max:
+                raise Failure(f"{member.name} has not caught up within {store.seconds_max:.0f} s")
+            time.sleep(0.2)
+        cluster.add("transfer", store.bytes / 1e6 / (time.monotonic() - begun))
+        check_keys(cluster, store, member.client)
 
 
 def distant(cluster: Cluster, store: Store) -> None:
+    first, half = cluster.members[0], min(DISTANT_BYTES_MAX, store.bytes // 8)
+    status = cluster.status()
+
+    def advertise(address: str) -> None:
+        first.advertised = address
+        cluster.etcdctl("member", "update", f"{status['header']['member_id']:x}", "--peer-urls", f"http://{address}")
+
     with contextlib.closing(Relay(round_trip_seconds=0.04)) as relay:
+        def reached(mark: int) -> tuple[float, int]:
+            deadline = time.monotonic() + 120 + half / BYTES_PER_SECOND_MIN
+            while relay.forwarded < mark:
+                if time.monotonic() > deadline:
+                    raise Failure(f"only {relay.forwarded} bytes went through the relay")
+                time.sleep(0.01)
+            return time.monotonic(), relay.forwarded
+
+        relay.break_at = half
         # Either side may open the connection of a transfer.
-        first = cluster.members[0]
-        first.advertised = relay.to(first.peer)
-        cluster.etcdctl("member", "update", f"{cluster.status()['header']['member_id']:x}",
-                        "--peer-urls", f"http://{first.advertised}")
-        cluster.add("distant", store.bytes / 1e6 / join(cluster, store, relay))
-        whole = relay.forwarded
-        if whole < store.bytes / 10:
-            raise Failure(f"only {whole} bytes went through the relay")
-        relay.round_trip_seconds, relay.break_at = 0, whole + whole // 2
-        join(cluster, store, relay)
-        cluster.add("resume", relay.forwarded / whole - 1)
+        advertise(relay.to(first.peer))
+        try:
+            with learner(cluster, relay) as member:
+                (begun, before), (broken, after) = reached(half // 20), reached(half)
+                reached(2 * half)
+                member.kill()
+                kept = sum(file.stat().st_size for file in member.data.glob("member/snap*/**/*") if file.is_file())
+                cluster.add("resume", relay.forwarded / max(1, kept))
+                # The files are sent, and the values count.
+                cluster.add("distant", (after - before) / 1e6 / (broken - begun) * store.bytes / status["dbSize"])
+        finally:
+            advertise(first.peer)
 
 
-def join(cluster: Cluster, store: Store, relay: Relay | None = None) -> float:
-    """The seconds from the start of a learner until it has the latest write. It is then removed."""
-    cluster.settle(LONG_PATIENCE)
-    revision = cluster.ask("put", "latest", "")["header"]["revision"]
+@contextlib.contextmanager
+def learner(cluster: Cluster, relay: Relay | None = None) -> Iterator[Member]:
+    """A new member that has just been started. It is removed afterwards."""
     member = cluster.new_member()
     if relay:
         member.advertised = relay.to(member.peer)
@@ -284,16 +339,8 @@ def join(cluster: Cluster, store: Store, relay: Relay | None = None) -> float:
     try:
         adding = cluster.etcdctl_command("member", "add", member.name, "--learner", "--peer-urls", f"http://{member.advertised}")
         identity = json.loads(output([*adding, "-w", "json"]))["member"]["ID"]
-        begun = time.monotonic()
         cluster.launch(member, "existing")
-        member.await_ready(store.seconds_max)
-        while cluster.status(member.client)["header"]["revision"] < revision:
-            if time.monotonic() - begun > store.seconds_max:
-                raise Failure(f"{member.name} has not caught up within {store.seconds_max:.0f} s")
-            time.sleep(0.2)
-        seconds = time.monotonic() - begun
-        check_keys(cluster, store, member.client)
-        return seconds
+        yield member
     finally:
         member.kill()
         cluster.members.remove(member)
