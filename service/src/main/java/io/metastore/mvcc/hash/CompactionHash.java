@@ -32,6 +32,8 @@ final class CompactionHash {
     }
 
     /**
+     * Begins the hash of a compaction.
+     *
      * @param view a state that has all rows that the compaction will remove
      * @param sampleBytesMax must be the same on all members
      * @return null if {@code done} has got the hash already
