@@ -9,6 +9,8 @@ import io.metastore.engine.Rows;
 import io.metastore.engine.WriteBatch;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,12 +36,16 @@ class MemoryBudgetTest {
             }
             engine.flush();
             assertThat(engine.sizeBytes()).isGreaterThan(budget * 3 / 2);
+            List<byte[]> keys = new ArrayList<>();
             try (Cursor cursor =
                     engine.scan(Keyspace.HISTORY, new byte[0], null, Direction.FORWARD)) {
                 while (cursor.next()) {
                     assertThat(cursor.key()).hasSize(Long.BYTES);
+                    keys.add(cursor.key());
                 }
             }
+            assertThat(engine.nativeMemoryBytes()).as("after a scan").isLessThan(budget / 2);
+            keys.forEach(key -> assertThat(engine.get(Keyspace.HISTORY, key)).isNotNull());
             assertThat(engine.nativeMemoryBytes()).isBetween(budget / 2, budget + SLACK_BYTES);
         }
     }
