@@ -23,7 +23,7 @@ public final class SegmentWriter {
     static final long PAUSE_MILLIS_MAX = 10_000;
 
     /** Before compression. A revision is never divided, so a segment can be larger. */
-    private static final int SEGMENT_BYTES = 8 * 1024 * 1024;
+    private static final int SEGMENT_BYTES = 4 * 1024 * 1024;
 
     private static final int BUFFER_BYTES = 64 * 1024;
 
@@ -89,10 +89,12 @@ public final class SegmentWriter {
         header.setPosition(position)
                 .setAccess(access)
                 .setHighestRevision(Math.max(header.getHighestRevision(), step.getRevision()));
-        if (step.getTimeMillis() > dueMillis) {
+        // Not the time of the stored mark, which stands still after the clock was set back.
+        long now = changes.getTimeMillis();
+        long interval = header.getIntervalMillis();
+        if (now > dueMillis || (now > 0 && now < dueMillis - interval)) {
             // Marks do not come exactly on time.
-            long interval = header.getIntervalMillis();
-            dueMillis = step.getTimeMillis() + interval - Math.min(interval, 1000) / 2;
+            dueMillis = now + interval - Math.min(interval, 1000) / 2;
             seal();
         } else if (bodyBytes >= SEGMENT_BYTES && !partial) {
             seal();
