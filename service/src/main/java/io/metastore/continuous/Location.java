@@ -17,6 +17,7 @@ import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -148,15 +149,17 @@ public final class Location {
 
     /** The content of a segment's file. */
     byte[] encode(SegmentHeader header, ByteArrayOutputStream body) throws IOException {
-        var file = new ByteArrayOutputStream(body.size());
+        // With room for what encryption adds, so that the buffer need not double.
+        var file = new ByteArrayOutputStream(body.size() + body.size() / 1000 + 1024);
+        MessageDigest digest = sha256();
         seal(
                 segmentName(header.getNumber()),
-                file,
+                new DigestOutputStream(file, digest),
                 out -> {
                     header.writeDelimitedTo(out);
                     body.writeTo(out);
                 });
-        file.write(sha256().digest(file.toByteArray()));
+        file.write(digest.digest());
         return file.toByteArray();
     }
 

@@ -22,7 +22,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
  */
 public final class ObjectUpload implements AutoCloseable {
     /** S3 requires at least 5 MiB for all parts except the last. */
-    private static final int PART_BYTES_MIN = 16 * 1024 * 1024;
+    private static final int PART_BYTES_MIN = 8 * 1024 * 1024;
 
     private static final int PARTS_MAX = 10_000;
     private static final int NOT_FOUND = 404;
@@ -59,9 +59,11 @@ public final class ObjectUpload implements AutoCloseable {
                                         .uploadId());
     }
 
-    /** Returns a part size that allows for twice the expected size. */
+    /** Returns a part size that allows for twice the expected size. Larger if none is expected. */
     static int partBytes(long bytesExpected) {
-        return Math.toIntExact(Math.max(PART_BYTES_MIN, 2 * bytesExpected / PARTS_MAX));
+        return bytesExpected == 0
+                ? 2 * PART_BYTES_MIN
+                : Math.toIntExact(Math.max(PART_BYTES_MIN, 2 * bytesExpected / PARTS_MAX));
     }
 
     /** Appends the remaining bytes of the buffer. */

@@ -33,7 +33,7 @@ class ObjectLocationTest {
     @Test
     void parts_are_enough_for_twice_of_what_is_expected_and_never_small() {
         assertThat(ObjectUpload.partBytes(0)).isEqualTo(16 << 20);
-        assertThat(ObjectUpload.partBytes(80_000_000_000L)).isEqualTo(16 << 20);
+        assertThat(ObjectUpload.partBytes(40_000_000_000L)).isEqualTo(8 << 20);
         assertThat(ObjectUpload.partBytes(1_000_000_000_000L)).isEqualTo(200_000_000);
     }
 }

@@ -26,6 +26,8 @@ import io.metastore.feed.AccessVersion;
 import io.metastore.feed.Changes;
 import io.metastore.feed.Position;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -68,6 +70,8 @@ final class FeedReader implements AutoCloseable {
     private final Receiver receiver;
     private final LeaseFeed leases;
     private final MessageDigest digest = Location.sha256();
+    private final OutputStream digesting =
+            new DigestOutputStream(OutputStream.nullOutputStream(), digest);
     private final BlockingClientCall<WatchRequest, WatchResponse> watch;
     private Position position;
     private long compactRevision;
@@ -174,7 +178,7 @@ final class FeedReader implements AutoCloseable {
             }
             Changes.Builder step = open == null ? begin(revision) : open;
             open = step.addEvents(event);
-            digest.update(event.toByteArray());
+            event.writeTo(digesting);
             if (!checking) {
                 leases.name(event.getKv().getLease(), step);
             }
