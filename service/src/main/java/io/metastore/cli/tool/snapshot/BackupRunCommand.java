@@ -81,8 +81,8 @@ public final class BackupRunCommand implements Callable<Integer> {
             names = "--spool-bytes",
             paramLabel = "<n>",
             description =
-                    "How much may wait in --work-dir while the location is away (1073741824).")
-    private long spoolBytes = 1L << 30;
+                    "How much may wait in --work-dir while the location is away (8589934592).")
+    private long spoolBytes = 8L << 30;
 
     @Option(
             names = "--listen-metrics-url",
