@@ -12,6 +12,7 @@ import io.metastore.feed.Changes;
 import io.metastore.lease.Lease;
 import io.metastore.lease.LeaseStore;
 import io.metastore.lease.LeaseWriter;
+import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.WriteTxn;
 import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.mvcc.row.Revisions;
@@ -68,6 +69,7 @@ public final class ChangeReplay {
         long compact = changes.getCompactRevision();
         if (compact > 0 && compact > Revisions.of(batch).compact()) {
             stores.keys().compact(batch, compact);
+            TimeWriter.compact(batch);
         }
     }
 

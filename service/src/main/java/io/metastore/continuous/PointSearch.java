@@ -107,20 +107,17 @@ public final class PointSearch {
                 (before == null ? chapter.getFirstMark() : before.getLastMark()).toBuilder();
         try {
             if (mark.getTimeMillis() < millis) {
-                catalog.location().segment(late).visit(step -> advance(mark, step, millis));
+                for (Changes step : catalog.location().segment(late).changes()) {
+                    if (step.getTimeMillis() > 0 && step.getTimeMillis() <= millis) {
+                        mark.setRevision(step.getRevision()).setTimeMillis(step.getTimeMillis());
+                    }
+                }
             }
         } catch (Damage e) {
             throw new LocationException(
                     e.getMessage() + RestorePoint.lastGood(before == null ? earlier : before));
         }
         return mark.build();
-    }
-
-    private static boolean advance(Mark.Builder mark, Changes step, long millis) {
-        if (step.getTimeMillis() > 0 && step.getTimeMillis() <= millis) {
-            mark.setRevision(step.getRevision()).setTimeMillis(step.getTimeMillis());
-        }
-        return step.getTimeMillis() <= millis;
     }
 
     private @Nullable SegmentHeader readable(long number) throws IOException {

@@ -26,6 +26,7 @@ import io.metastore.lease.LeaseWriter;
 import io.metastore.mvcc.Compactor;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.ReadTxn;
+import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.mvcc.row.KeyRange;
 import java.io.IOException;
@@ -43,6 +44,9 @@ public final class Replay implements StateSource {
     private static final int ROWS_AT_ONCE = 1000;
     private static final long ENGINE_MEMORY_BYTES = 128L * 1024 * 1024;
 
+    /** Revisions get a time only between marks that are at most this far apart. */
+    private static final long DATED_MILLIS_MAX = 2500;
+
     /** Receives the progress, in bytes for the base and in revisions after it. */
     public record Watchers(LoadProgress base, LoadProgress revisions) {
         public static final Watchers NONE = new Watchers(LoadProgress.NONE, LoadProgress.NONE);
@@ -54,6 +58,8 @@ public final class Replay implements StateSource {
     private final Path room;
     private final Watchers progress;
     private @Nullable SegmentHeader good;
+    private long markedRevision;
+    private long markedMillis;
     private Set<Long> pauses = Set.of();
     private Consumer<MvccStore> onPause = keys -> {};
 
@@ -64,6 +70,8 @@ public final class Replay implements StateSource {
         this.location = catalog.location();
         this.point = point;
         this.base = point.chapter().getBase();
+        this.markedRevision = base.getRevision();
+        this.markedMillis = base.getTimeMillis();
         this.room = room;
         this.progress = progress;
         for (SegmentHeader chapter : catalog.chapters()) {
@@ -118,8 +126,13 @@ public final class Replay implements StateSource {
             }
             Files.delete(file);
             StateStores stores = StateStores.of(engine);
-            try (var batches = new Batches(engine, stores)) {
-                replay(batches);
+            try (var batches = new Batches(engine, stores);
+                    var segments =
+                            new ReadAhead(
+                                    location,
+                                    base.getFirstSegment(),
+                                    point.chapter().getNumber())) {
+                replay(segments, batches);
             }
             startAfresh(engine, stores);
         } catch (Damage e) {
@@ -131,14 +144,14 @@ public final class Replay implements StateSource {
         engine.flush();
     }
 
-    private void replay(Batches batches) throws IOException {
+    private void replay(ReadAhead segments, Batches batches) throws IOException {
         batches.commit(true);
         Segment previous = null;
-        boolean more = true;
-        for (long number = base.getFirstSegment(); more; number++) {
-            Segment segment = location.segment(number);
+        for (boolean more = true; more; ) {
+            ReadAhead.Unpacked next = segments.next();
+            Segment segment = next.segment();
             SegmentHeader header = segment.header();
-            String name = Location.segmentName(number);
+            String name = Location.segmentName(header.getNumber());
             if (header.getRun() != point.chapter().getRun()
                     || (previous != null
                             && !previous.sha256().equals(header.getPreviousSha256()))) {
@@ -146,15 +159,16 @@ public final class Replay implements StateSource {
             }
             try {
                 more =
-                        segment.visit(step -> step(step, batches))
+                        next.steps().stream().allMatch(step -> step(step, batches))
                                 && (point.timeMillis() > 0
                                         || header.getPosition().getRevision() < point.revision());
-            } catch (IOException | IllegalArgumentException | EtcdException e) {
+            } catch (IllegalArgumentException | EtcdException e) {
                 throw location.damage(name, "cannot be replayed: " + e.getMessage());
             }
             good = header.getBase().equals(base) ? header : good;
             previous = segment;
         }
+        TimeWriter.endAt(batches.batch, markedRevision);
         batches.commit(false);
         if (batches.stores.keys().revision() != point.revision()) {
             throw location.damage(base.getName(), "does not lead to revision " + point.revision());
@@ -166,6 +180,9 @@ public final class Replay implements StateSource {
         long revision = step.getRevision();
         if (revision > point.revision()) {
             return false;
+        }
+        if (step.getTimeMillis() > 0) {
+            date(step, batches.batch);
         }
         boolean inBase = revision <= base.getRevision();
         batches.apply(inBase ? step.toBuilder().clearEvents().build() : step);
@@ -183,6 +200,19 @@ public final class Replay implements StateSource {
         return step.getTimeMillis() == 0
                 || revision < point.revision()
                 || step.getTimeMillis() < point.timeMillis();
+    }
+
+    /** The revisions since the last mark get the second of this one, unless that is too vague. */
+    private void date(Changes mark, WriteBatch batch) {
+        if (mark.getRevision() > markedRevision) {
+            if (mark.getTimeMillis() - markedMillis <= DATED_MILLIS_MAX) {
+                TimeWriter.record(batch, markedRevision, mark.getTimeMillis() / 1000);
+            } else {
+                TimeWriter.endAt(batch, markedRevision);
+            }
+            markedRevision = mark.getRevision();
+        }
+        markedMillis = Math.max(markedMillis, mark.getTimeMillis());
     }
 
     /** Alarms were those of other members, and the owners of leases need time to come back. */

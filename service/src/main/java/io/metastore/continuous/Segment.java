@@ -1,11 +1,13 @@
 package io.metastore.continuous;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.ExtensionRegistryLite;
 import io.metastore.feed.Changes;
 import io.metastore.feed.SegmentHeader;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.util.function.Predicate;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -17,19 +19,18 @@ import java.util.zip.GZIPInputStream;
 public record Segment(SegmentHeader header, ByteString sha256, ByteString body) {
     private static final int BUFFER_BYTES = 64 * 1024;
 
-    /** Passes on the changes until the visitor returns false. Returns whether it never did. */
-    boolean visit(Predicate<Changes> visitor) throws IOException {
-        try (var in =
-                new BufferedInputStream(
-                        new GZIPInputStream(body.newInput(), BUFFER_BYTES), BUFFER_BYTES)) {
-            for (Changes next = Changes.parseDelimitedFrom(in);
-                    next != null;
-                    next = Changes.parseDelimitedFrom(in)) {
-                if (!visitor.test(next)) {
-                    return false;
-                }
+    /** Unpacks the body. */
+    List<Changes> changes() throws IOException {
+        List<Changes> steps = new ArrayList<>();
+        try (var unpacked = new GZIPInputStream(body.newInput(), BUFFER_BYTES)) {
+            // One buffer for all: parseDelimitedFrom allocates one for each message.
+            var in = CodedInputStream.newInstance(unpacked, BUFFER_BYTES);
+            while (!in.isAtEnd()) {
+                steps.add(
+                        in.readMessage(Changes.parser(), ExtensionRegistryLite.getEmptyRegistry()));
+                in.resetSizeCounter();
             }
-            return true;
         }
+        return steps;
     }
 }

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.backup.BackupWriter;
+import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.RevisionBump;
 import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.DirectoryShelf;
 import io.metastore.continuous.Location;
+import io.metastore.continuous.PointSearch;
+import io.metastore.continuous.Replay;
 import io.metastore.continuous.SegmentWriter;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.WriteBatch;
@@ -18,6 +21,7 @@ import io.metastore.feed.Base;
 import io.metastore.feed.Changes;
 import io.metastore.feed.Position;
 import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.TimeReader;
 import io.metastore.mvcc.WriteTxn;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -284,6 +289,40 @@ class ContinuousBackupTest {
         String data = "--data-dir=" + directory.resolve("data");
         assertThat(run("snapshot restore", data, "--bump-revision=0")).as(tool.err()).isZero();
         assertThat(tool.out()).contains("Restored 1 keys at revision 11 ");
+    }
+
+    @Test
+    void replayed_revisions_have_the_time_of_the_mark_soon_after_them() throws IOException {
+        Feed feed = tenSeconds();
+        feed.add(feed.write("unseen"));
+        feed.second = 60;
+        feed.puts(2);
+        feed.add(feed.write("unmarked"));
+        feed.puts(1);
+        feed.writer.seal();
+        Catalog catalog = Catalog.read(feed.location);
+        var engine = new MemoryEngine();
+        new Replay(
+                        catalog,
+                        new PointSearch(catalog, 0).at(15),
+                        directory.resolve("room"),
+                        Replay.Watchers.NONE)
+                .load(engine, RestoreOptions.DEFAULT);
+
+        long start = START.getEpochSecond();
+        var times = new TimeReader(engine);
+        assertThat(LongStream.of(2, 11, 12, 13, 14, 15).map(times::secondOf))
+                .containsExactly(start, start + 9, 0L, 0L, start + 60, 0L);
+        assertThat(times.revisionAt(start + 3, start + 100).getRevision()).isEqualTo(5);
+    }
+
+    @Test
+    void segments_keep_coming_after_the_clock_is_set_back() throws IOException {
+        Feed feed = tenSeconds();
+        feed.second = -3600;
+        feed.puts(3);
+        assertThat(Catalog.read(feed.location).head().header().getLastMark().getRevision())
+                .isEqualTo(14);
     }
 
     @Test

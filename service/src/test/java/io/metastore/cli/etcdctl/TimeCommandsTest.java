@@ -42,6 +42,10 @@ final class TimeCommandsTest {
                             Times.show(good, ZoneId.systemDefault()));
             assertThat(script.run("history", "/a", "--since=" + good.plusSeconds(1))).isZero();
             assertThat(script.out()).hasLineCount(1).endsWith("  deleted\n");
+            // A command that fails ends the watch.
+            script.run("watch", "/a", "--since=" + good.plusSeconds(1), "--", "false");
+            assertThat(script.out()).isEqualTo("DELETE\n/a\n\n");
+            assertThat(script.err()).startsWith(Times.chosen(good, ZoneId.systemDefault(), 2));
             assertThat(script.run("export", at)).isZero();
             assertThat(script.out()).isEqualTo("{\"key\":\"/a\",\"value\":\"good\"}\n");
             assertThat(script.run("diff", "/", "--at=1h", at)).isZero();
