@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
 # Measures a continuous backup of three members in MinIO, under the load of Kubernetes at 1,000 writes per second.
 #
-#   continuous-backup.sh [SECONDS [MORE_KEYS [FLAG...]]]     60 s for each of four runs; FLAGs go to the members
+#   continuous-backup.sh [SECONDS [MORE_KEYS [FLAG...]]]     40 s for each of five runs; FLAGs go to the members
 #
 # Prints the members' CPU time with and without the agent, the agent's CPU time and peak memory, the most that a
-# disaster would have lost, and the speed of the replay for a tenth of the changes and for all. The backup is
-# encrypted. KUBELOAD is the load program; without it, Go builds it.
+# disaster would have lost, and the speed of the replay for a tenth of the changes and for all. Those changes come from
+# the last run, which writes as fast as it can. The backup is encrypted. KUBELOAD is the load program; without it, Go builds it.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/store.sh"
 
-seconds=${1:-60} keys=${2:-0} interval=5
+seconds=${1:-40} keys=${2:-0} interval=5
 minio=$("$here/minio.sh" | tail -n 1)/minio
 store_open
 work=$store_directory others=()
@@ -28,7 +28,6 @@ MINIO_ROOT_USER=benchmark MINIO_ROOT_PASSWORD=benchmark MINIO_BROWSER=off MINIO_
 others+=($!)
 disown
 openssl rand -base64 32 >"$work/key"
-location=(s3://backups/load --key-file "$work/key")
 status_url=http://127.0.0.1:${ports[2]}
 
 # The CPU time of processes, in seconds.
@@ -53,19 +52,35 @@ replay() {
         2>>"$work/replay.log"; } 2>&1 | awk '{ print $1, $2 + $3 }'
 }
 
+# Starts the agent with a new location, and waits for its base.
+start_agent() {
+    location=("s3://backups/$1" --key-file "$work/key")
+    "$store_launcher" backup run "${location[@]}" --endpoints "$store_endpoints" --interval "${interval}s" \
+        --work-dir "$work" --listen-metrics-url "$status_url" 2>"$work/agent.log" &
+    agent=$!
+    others+=("$agent")
+    until curl -sf "$status_url/readyz" >/dev/null; do
+        store_runs "$agent" || store_fail "the agent has ended: $(<"$work/agent.log")"
+        sleep 0.5
+    done
+    agent_before=$(cpu "$agent")
+}
+
+# Prints the agent's CPU time since its base and its peak memory since its start, and ends it.
+stop_agent() {
+    awk -v when="$1" -v from="$agent_before" -v to="$(cpu "$agent")" '/^VmHWM/ {
+        printf "agent %s: %.1f s of CPU time, at most %.0f MB\n", when, to - from, $2 * 1024 / 1e6 }' "/proc/$agent/status"
+    kill "$agent"
+    wait "$agent" || true
+    cat "$work/agent.log" >&2
+}
+
 store_start metastore 3 "${@:3}"
 ((keys == 0)) || "$load" -endpoints "$store_endpoints" -fill "$keys" >&2
 run_load >/dev/null
 first=$(run_load)
 
-"$store_launcher" backup run "${location[@]}" --endpoints "$store_endpoints" --interval "${interval}s" \
-    --work-dir "$work" --listen-metrics-url "$status_url" 2>"$work/agent.log" &
-agent=$!
-others+=("$agent")
-until curl -sf "$status_url/readyz" >/dev/null; do
-    store_runs "$agent" || store_fail "the agent has ended: $(<"$work/agent.log")"
-    sleep 0.5
-done
+start_agent steady
 # The age is highest just before a segment arrives, so this can miss 0.1 s.
 python3 - "$status_url/metrics" "$seconds" >"$work/loss" <<'END' &
 import re, sys, time, urllib.request
@@ -78,27 +93,26 @@ while time.monotonic() < end:
 print(oldest)
 END
 sampler=$!
-agent_before=$(cpu "$agent")
 with=$(run_load)
 wait "$sampler"
-awk -v from="$agent_before" -v to="$(cpu "$agent")" \
-    '/^VmHWM/ { printf "agent: %.1f s of CPU time, at most %.0f MB\n", to - from, $2 * 1024 / 1e6 }' "/proc/$agent/status"
 echo "loss: at most $(<"$work/loss") s with an interval of $interval s"
-kill "$agent"
-wait "$agent" || true
-cat "$work/agent.log" >&2
+stop_agent "at 1,000 writes per second"
 
 second=$(run_load)
-store_end
 awk -v a="$first" -v b="$second" -v with="$with" 'BEGIN {
     printf "members: %.1f s of CPU time with the agent, %.1f s before, %.1f s after: %+.1f %%\n",
         with, a, b, 200 * with / (a + b) - 100 }'
+
+start_agent full
+"$load" -endpoints "$store_endpoints" -rate 0 -duration "${seconds}s" >&2
+stop_agent "at full load"
+store_end
 
 read -r base last < <("$store_launcher" backup list "${location[@]}" | awk 'END { print $(NF - 2), $NF }')
 read -r none none_cpu < <(replay "$base")
 echo "the base alone: $none s, $none_cpu s of CPU time"
 for count in $(((last - base) / 10)) $((last - base)); do
     replay $((base + count)) | awk -v count="$count" -v wall="$none" -v cpu="$none_cpu" '{
-        printf "%d changes: %.1f s more, %.1f s more CPU time\n", count, $1 - wall, $2 - cpu }'
+        printf "%d changes: %.1f s more, %.1f s more CPU time, %.1f s in all\n", count, $1 - wall, $2 - cpu, $1 }'
 done
 ! grep '^metastore:' "$work/replay.log"
