@@ -34,4 +34,26 @@ class SteadyOutputTest {
 
         assertThat(syncedAt).isEmpty();
     }
+
+    @Test
+    void a_paced_file_pauses_for_five_times_the_time_of_each_part_up_to_a_limit()
+            throws IOException {
+        long[] now = {0};
+        List<Long> pauses = new ArrayList<>();
+        SteadyOutput.Sync paced =
+                SteadyOutput.paced(
+                        () -> now[0] += 100,
+                        () -> now[0],
+                        nanos -> {
+                            pauses.add(nanos);
+                            now[0] += nanos;
+                        });
+
+        for (long work : new long[] {400, 50, SteadyOutput.PAUSE_NANOS_MAX}) {
+            now[0] += work;
+            paced.run();
+        }
+
+        assertThat(pauses).containsExactly(2_500L, 750L, SteadyOutput.PAUSE_NANOS_MAX);
+    }
 }

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
@@ -52,13 +53,17 @@ public final class SnapshotFile implements SnapshotSource {
      * @throws UncheckedIOException if the file cannot be written. It is incomplete then
      */
     public static void write(Snapshot snapshot, Path file) {
+        write(snapshot, file, SteadyOutput::new);
+    }
+
+    static void write(Snapshot snapshot, Path file, Function<FileChannel, SteadyOutput> through) {
         try (FileChannel channel =
                 FileChannel.open(
                         file,
                         StandardOpenOption.CREATE,
                         StandardOpenOption.WRITE,
                         StandardOpenOption.TRUNCATE_EXISTING)) {
-            BlockOutput output = new BlockOutput(new SteadyOutput(channel));
+            BlockOutput output = new BlockOutput(through.apply(channel));
             output.writePlain(headerOf(snapshot.appliedIndex(), snapshot.appliedTerm()));
             long rows = writeRows(snapshot, output);
             output.endBlocks();

@@ -1,5 +1,6 @@
 package io.metastore.engine;
 
+import io.metastore.disk.SteadyOutput;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -16,7 +17,7 @@ public final class SnapshotFileFormat implements SnapshotFormat {
             Snapshot snapshot = engine.snapshot();
             return () -> {
                 try (snapshot) {
-                    SnapshotFile.write(snapshot, directory.resolve(FILE));
+                    SnapshotFile.write(snapshot, directory.resolve(FILE), SteadyOutput::paced);
                 }
             };
         };

@@ -15,7 +15,7 @@ final class ServingRows {
             listen-peer-urls|urls|http://localhost:2380|EFFECTIVE|URLs to accept other members on. The host must be an IP address or localhost.
             heartbeat-interval|int 1 50000|100|EFFECTIVE|Milliseconds between heartbeats of the leader.
             election-timeout|int 1|1000|EFFECTIVE|Milliseconds without a leader before a member starts an election: at least 5 heartbeat intervals, at most 50000.
-            snapshot-count|int 1|10000|EFFECTIVE|Number of Raft log entries after which the member takes a snapshot and truncates the log.
+            snapshot-count|int 1|10000|EFFECTIVE|Number of Raft log entries after which the member takes a snapshot and truncates the log. With --storage memory, a large store waits for a longer log.
             snapshot-catchup-entries|int 0 2147483647|5000|ACCEPTED|The log always keeps all entries since the previous snapshot.
             config-file|path||EFFECTIVE|YAML file with etcd's keys. When it is given, the server ignores its other flags and variables.
             # CLUSTER

@@ -1,5 +1,7 @@
 package io.metastore.node.state;
 
+import java.util.function.LongSupplier;
+
 /**
  * Decides when the log has grown enough for a snapshot: after a number of entries, or when
  * replaying them would take long because of their size. An engine whose snapshots contain the whole
@@ -12,6 +14,15 @@ final class SnapshotPolicy {
 
     /** A log of this size is long enough, however few its entries. */
     static final long LOG_BYTES_MAX = 128L << 20;
+
+    /** Writing a larger state is noticed, so it waits until the log is twice as large. */
+    static final long SMALL_STATE_BYTES = 32L << 20;
+
+    /** It waits for no more than this, because a start has to replay the log. */
+    static final long REPLAY_BYTES_MAX = 384L << 20;
+
+    /** However small an entry is, its replay takes about as long as that of so many bytes. */
+    static final long ENTRY_REPLAY_BYTES = 1024;
 
     private final long entriesMin;
     private final boolean wholeState;
@@ -31,9 +42,19 @@ final class SnapshotPolicy {
         bytes += entryBytes;
     }
 
-    boolean isDue(long stateBytes) {
+    /**
+     * @param stateBytes is not asked after every entry, because that takes time on RocksDB
+     */
+    boolean isDue(LongSupplier stateBytes) {
         return (entries >= entriesMin || bytes >= LOG_BYTES_MAX)
-                && (!wholeState || bytes >= stateBytes / STATE_FRACTION);
+                && (!wholeState || isWorthWriting(stateBytes.getAsLong()));
+    }
+
+    private boolean isWorthWriting(long stateBytes) {
+        long replayBytes = bytes + entries * ENTRY_REPLAY_BYTES;
+        return bytes >= stateBytes / STATE_FRACTION
+                && (stateBytes <= SMALL_STATE_BYTES
+                        || replayBytes >= Math.min(2 * stateBytes, REPLAY_BYTES_MAX));
     }
 
     void taken() {

@@ -46,7 +46,7 @@ public final class StateSnapshots {
 
     /** Requests a snapshot if the log has grown enough. */
     void requestIfDue() {
-        if (policy.isDue(stores.engine().sizeBytes())) {
+        if (policy.isDue(stores.engine()::sizeBytes)) {
             policy.taken();
             consensus.snapshot();
         }

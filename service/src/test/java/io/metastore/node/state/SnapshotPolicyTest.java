@@ -12,11 +12,11 @@ final class SnapshotPolicyTest {
     void a_snapshot_is_due_after_so_many_entries_of_some_weight() {
         policy.applied(5_000);
         policy.applied(5_000);
-        assertThat(policy.isDue(STATE_BYTES)).as("too few entries").isFalse();
+        assertThat(policy.isDue(() -> STATE_BYTES)).as("too few entries").isFalse();
 
         policy.applied(1);
 
-        assertThat(policy.isDue(STATE_BYTES)).isTrue();
+        assertThat(policy.isDue(() -> STATE_BYTES)).isTrue();
     }
 
     @Test
@@ -24,12 +24,12 @@ final class SnapshotPolicyTest {
         for (int entry = 0; entry < 9; entry++) {
             policy.applied(100);
         }
-        assertThat(policy.isDue(STATE_BYTES)).isFalse();
-        assertThat(policy.isDue(3_600)).isTrue();
+        assertThat(policy.isDue(() -> STATE_BYTES)).isFalse();
+        assertThat(policy.isDue(() -> 3_600)).isTrue();
 
         policy.applied(100);
 
-        assertThat(policy.isDue(STATE_BYTES)).isTrue();
+        assertThat(policy.isDue(() -> STATE_BYTES)).isTrue();
     }
 
     @Test
@@ -39,24 +39,43 @@ final class SnapshotPolicyTest {
         }
         policy.taken();
 
-        assertThat(policy.isDue(0)).isFalse();
+        assertThat(policy.isDue(() -> 0)).isFalse();
         policy.applied(1);
         policy.applied(1);
         policy.applied(1);
-        assertThat(policy.isDue(0)).isTrue();
-        assertThat(policy.isDue(STATE_BYTES)).as("the weight starts over too").isFalse();
+        assertThat(policy.isDue(() -> 0)).isTrue();
+        assertThat(policy.isDue(() -> STATE_BYTES)).as("the weight starts over too").isFalse();
     }
 
     @Test
     void a_few_heavy_entries_are_enough() {
         int half = (int) (SnapshotPolicy.LOG_BYTES_MAX / 2);
         policy.applied(half);
-        assertThat(policy.isDue(STATE_BYTES)).isFalse();
+        assertThat(policy.isDue(() -> STATE_BYTES)).isFalse();
 
         policy.applied(half);
 
-        assertThat(policy.isDue(STATE_BYTES)).isTrue();
-        assertThat(policy.isDue(5 * SnapshotPolicy.LOG_BYTES_MAX)).as("a large state").isFalse();
+        assertThat(policy.isDue(() -> STATE_BYTES)).isTrue();
+        assertThat(policy.isDue(() -> 5 * SnapshotPolicy.LOG_BYTES_MAX))
+                .as("a large state")
+                .isFalse();
+    }
+
+    @Test
+    void a_state_that_takes_time_to_write_waits_for_a_log_that_takes_time_to_replay() {
+        int mebibyte = 1 << 20;
+        for (int entry = 0; entry < 200; entry++) {
+            policy.applied(mebibyte);
+        }
+        assertThat(policy.isDue(() -> 100L * mebibyte)).isTrue();
+        assertThat(policy.isDue(() -> 110L * mebibyte)).isFalse();
+
+        for (int entry = 0; entry < 200_000; entry++) {
+            policy.applied(1);
+        }
+
+        assertThat(policy.isDue(() -> 800L * mebibyte)).as("many light entries").isTrue();
+        assertThat(policy.isDue(() -> 810L * mebibyte)).as("less than a quarter").isFalse();
     }
 
     @Test
@@ -64,10 +83,10 @@ final class SnapshotPolicyTest {
         SnapshotPolicy cheap = new SnapshotPolicy(3, false);
         cheap.applied(1);
         cheap.applied(1);
-        assertThat(cheap.isDue(Long.MAX_VALUE)).isFalse();
+        assertThat(cheap.isDue(() -> Long.MAX_VALUE)).isFalse();
 
         cheap.applied(1);
 
-        assertThat(cheap.isDue(Long.MAX_VALUE)).isTrue();
+        assertThat(cheap.isDue(() -> Long.MAX_VALUE)).isTrue();
     }
 }
