@@ -47,6 +47,13 @@ final class TrainingRequests {
         expectOk("/v3/kv/range", "{\"key\":\"Zm9v\"}");
         ToolTraining.run(tools, member);
         watch();
+        // What an API server of Kubernetes does first: an update that fails, and a compaction.
+        expectOk(
+                "/v3/kv/txn",
+                "{\"compare\":[{\"key\":\"YQ==\",\"target\":\"MOD\",\"modRevision\":1}],"
+                        + "\"success\":[{\"requestPut\":{\"key\":\"YQ==\"}}],"
+                        + "\"failure\":[{\"requestRange\":{\"key\":\"YQ==\"}}]}");
+        expectOk("/v3/kv/compaction", "{\"revision\":10,\"physical\":true}");
     }
 
     /**
