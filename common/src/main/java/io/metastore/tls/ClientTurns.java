@@ -44,11 +44,6 @@ public final class ClientTurns {
         return true;
     }
 
-    /** How many clients wait. */
-    public synchronized int clients() {
-        return lines.size();
-    }
-
     /** Removes the next work, or returns null if there is none. */
     public synchronized @Nullable Runnable poll() {
         if (count == 0) {
