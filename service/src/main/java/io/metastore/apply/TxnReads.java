@@ -69,7 +69,12 @@ public final class TxnReads {
     }
 
     private static boolean onlyRanges(List<RequestOp> ops) {
-        return ops.stream().allMatch(RequestOp::hasRequestRange);
+        for (RequestOp op : ops) {
+            if (!op.hasRequestRange()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean allSerializable(List<RequestOp> ops) {

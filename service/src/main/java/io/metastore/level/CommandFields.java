@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +38,14 @@ public final class CommandFields {
     private record Found(Descriptor message, int number, @Nullable FieldDescriptor field) {}
 
     private final Map<String, Integer> levels;
+    private final int highest;
 
     /**
      * @param levels the level of each field that needs more than 0, by its full name
      */
     public CommandFields(Map<String, Integer> levels) {
         this.levels = Map.copyOf(levels);
+        this.highest = levels.values().stream().reduce(0, Math::max);
     }
 
     private static Map<String, Integer> levelsOfFields() {
@@ -66,7 +69,9 @@ public final class CommandFields {
                     find(
                             CodedInputStream.newInstance(encoded),
                             Command.getDescriptor(),
-                            (message, field) -> field == null || levelOf(field) > level);
+                            message -> true,
+                            (message, field) ->
+                                    field == null || (level < highest && levelOf(field) > level));
             if (found == null) {
                 return encoded;
             } else if (found.field() != null) {
@@ -96,9 +101,9 @@ public final class CommandFields {
                 find(
                         commands,
                         CommandList.getDescriptor(),
-                        (message, field) ->
-                                field == null
-                                        && message.getFile().getPackage().equals(OWN_PACKAGE));
+                        // No message of etcd contains one of ours.
+                        message -> message.getFile().getPackage().equals(OWN_PACKAGE),
+                        (message, field) -> field == null);
         if (found != null) {
             throw new IllegalStateException(
                     ("the log contains field %d of %s, which this version does not know. Install"
@@ -107,10 +112,11 @@ public final class CommandFields {
         }
     }
 
-    /** The first field, at any depth, that is wanted. An unknown one is passed as null. */
+    /** The first wanted field of the entered messages. An unknown one is passed as null. */
     private static @Nullable Found find(
             CodedInputStream input,
             Descriptor message,
+            Predicate<Descriptor> entered,
             BiPredicate<Descriptor, @Nullable FieldDescriptor> wanted)
             throws IOException {
         for (int tag = input.readTag(); tag != 0; tag = input.readTag()) {
@@ -118,12 +124,14 @@ public final class CommandFields {
             if (wanted.test(message, field)) {
                 return new Found(message, WireFormat.getTagFieldNumber(tag), field);
             }
-            if (field == null || field.getType() != FieldDescriptor.Type.MESSAGE) {
+            if (field == null
+                    || field.getType() != FieldDescriptor.Type.MESSAGE
+                    || !entered.test(field.getMessageType())) {
                 input.skipField(tag);
                 continue;
             }
             int outerLimit = input.pushLimit(input.readRawVarint32());
-            Found inside = find(input, field.getMessageType(), wanted);
+            Found inside = find(input, field.getMessageType(), entered, wanted);
             if (inside != null) {
                 return inside;
             }

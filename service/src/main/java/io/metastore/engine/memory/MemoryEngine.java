@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * It does not count older states that only snapshots refer to.
  */
 public final class MemoryEngine implements Engine {
-    private static final int NODE_ENTRIES_MAX = 64;
+    private static final int NODE_ENTRIES_MAX = 32;
 
     private final int nodeEntriesMax;
     private final ReentrantLock writer = new ReentrantLock();

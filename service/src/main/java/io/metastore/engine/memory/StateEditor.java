@@ -2,6 +2,7 @@ package io.metastore.engine.memory;
 
 import io.metastore.engine.Keyspace;
 import java.util.Arrays;
+import java.util.List;
 
 /** Creates the next state from the current one in one write epoch. Confined to the writer. */
 final class StateEditor {
@@ -55,8 +56,9 @@ final class StateEditor {
 
     /** Returns the new state and ends the epoch. */
     State finish() {
-        var roots = Arrays.stream(trees).map(TreeEditor::root).toList();
-        return new State(roots, appliedIndex, appliedTerm, sizeBytes);
+        var roots = new TreeNode[trees.length];
+        Arrays.setAll(roots, i -> trees[i].root());
+        return new State(List.of(roots), appliedIndex, appliedTerm, sizeBytes);
     }
 
     /** The size of a row. The values of LATEST count as part of their HISTORY rows. */

@@ -32,9 +32,9 @@ final class CallResponse {
 
     /**
      * Messages from this size on wait outside the heap until the client reads them. The collector
-     * would copy them again and again, and all clients would wait for it.
+     * would copy them again and again, and the transport would copy them there anyway.
      */
-    private static final int OFF_HEAP_BYTES_MIN = 64 << 10;
+    private static final int OFF_HEAP_BYTES_MIN = 2 << 10;
 
     /** Larger ones are too large for the allocator's pool. The collector does not copy them. */
     private static final int OFF_HEAP_BYTES_MAX = 4 << 20;
@@ -66,7 +66,10 @@ final class CallResponse {
         int size = PREFIX_BYTES + message.getSerializedSize();
         ByteBuf bytes = outsideHeap(size);
         if (bytes == null) {
-            response.write(Buffer.buffer(write(message, ByteBuffer.allocate(size)).array()));
+            response.write(
+                    Buffer.buffer(
+                            Unpooled.wrappedBuffer(
+                                    write(message, ByteBuffer.allocate(size)).array())));
             return;
         }
         write(message, bytes.nioBuffer(0, size));
