@@ -43,8 +43,13 @@ public final class Catalog {
             catalog.head = last;
             catalog.findMissing();
         }
+        // All are read first, because damage also affects the later chapters of the same base.
+        List<SegmentHeader> ends = new ArrayList<>();
         for (; last != null; last = catalog.readableUpTo(last.header().getChapter() - 1)) {
-            catalog.add(last.header());
+            ends.add(last.header());
+        }
+        for (SegmentHeader end : ends) {
+            catalog.add(end);
         }
         Collections.reverse(catalog.chapters);
         return catalog;

@@ -147,10 +147,13 @@ public final class PointSearch {
                         + (before < 0 ? "" : RestorePoint.lastGood(chapters.get(before)));
         if (before + 1 < chapters.size()) {
             SegmentHeader next = chapters.get(before + 1);
+            boolean sameBase = before >= 0 && chapters.get(before).getBase().equals(next.getBase());
             message +=
                     "; the next good point is revision %d, or by time %s"
                             .formatted(
-                                    next.getBase().getRevision(),
+                                    sameBase
+                                            ? next.getFirstMark().getRevision()
+                                            : next.getBase().getRevision(),
                                     RestorePoint.show(
                                             RestorePoint.secondOf(
                                                     next.getFirstMark().getTimeMillis())));

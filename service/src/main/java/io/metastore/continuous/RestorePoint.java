@@ -40,7 +40,7 @@ public record RestorePoint(SegmentHeader chapter, long revision, long timeMillis
     /** Ends a message about a point that cannot be restored. */
     static String lastGood(@Nullable SegmentHeader good) {
         if (good == null) {
-            return "; nothing before it can be restored";
+            return "; there is no good point before it";
         }
         long until = good.getLastMark().getTimeMillis();
         return "; the last good point is revision %d of timeline %d%s"

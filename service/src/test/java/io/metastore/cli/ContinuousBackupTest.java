@@ -172,7 +172,8 @@ class ContinuousBackupTest {
         feed.add(feed.write("unseen"));
         feed.second = 60;
         feed.puts(3);
-        assertThat(failure(at(30))).contains("is not in the backup");
+        assertThat(failure(at(30)))
+                .contains("is not in the backup", "the next good point is revision 13");
         assertThat(value("--to-revision=12")).isEqualTo("unseen");
         assertThat(run("backup list", "-w=json")).isZero();
         assertThat(tool.out())
@@ -200,6 +201,23 @@ class ContinuousBackupTest {
         assertThat(run("backup verify")).isOne();
         assertThat(tool.err()).contains(named);
         assertThat(value("--to-revision=5")).isEqualTo("at4");
+    }
+
+    @Test
+    void damage_before_a_pause_needs_a_new_base() throws IOException {
+        Feed feed = tenSeconds();
+        feed.second = 60;
+        feed.puts(3);
+        Files.write(segment(7), new byte[40]);
+
+        Catalog catalog = Catalog.read(feed.location);
+        var writer =
+                new SegmentWriter(
+                        feed.location, catalog, Duration.ofSeconds(2), (head, file) -> {});
+
+        assertThat(writer.state().hasBase()).isFalse();
+        assertThat(run("backup list", "-w=json")).isOne();
+        assertThat(tool.out()).contains("\"lastRevision\":11,").doesNotContain("09:42");
     }
 
     @Test

@@ -92,7 +92,7 @@ public final class BackupVerifyCommand implements Callable<Integer> {
         List<String> problems = new ArrayList<>(catalog.explainedDamage());
         results.stream()
                 .map(Verification.Result::problem)
-                .filter(text -> !text.isEmpty())
+                .filter(text -> !text.isEmpty() && !problems.contains(text))
                 .forEach(problems::add);
         if (problems.isEmpty() && results.isEmpty()) {
             problems.add("there is no base yet");
