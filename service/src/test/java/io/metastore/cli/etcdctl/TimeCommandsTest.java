@@ -62,6 +62,8 @@ final class TimeCommandsTest {
             assertThat(script.out()).isEmpty();
             assertThat(script.run("get", "/a", "--at=1h")).isOne();
             assertThat(script.err()).contains("that time has been compacted");
+            assertThat(script.run("watch", "/a", "--since=1h")).isEqualTo(5);
+            assertThat(script.err()).contains("that time has been compacted");
             assertThat(script.run("get", "/a", "--at=100")).isOne();
             assertThat(script.err()).contains("--at: \"100\" is no time");
             assertThat(script.run("get", "/a", at, "--rev=2")).isNotZero();

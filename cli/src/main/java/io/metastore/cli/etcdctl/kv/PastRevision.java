@@ -27,6 +27,10 @@ final class PastRevision {
     static long of(Invocation call) {
         Instant time = TimeFlags.time(call, TimeFlags.SINCE, true);
         RevisionAtResponse found = ask(call, time);
+        if (found.getCompacted()) {
+            // The exit code of every watch that a compaction ends.
+            throw new CommandFailure(ExitCodes.INTERRUPTED, TimeFlags.unknown(time, found));
+        }
         if (found.getRevision() == 0) {
             found =
                     found.toBuilder()
