@@ -5,7 +5,7 @@
 # members 40 % slower for as long as they ran.
 set -euo pipefail
 
-# About 500 with a good archive, and 80 with a wrong one.
+# About 700 with a good archive. A wrong one has a sixth of that.
 METHODS_MIN=250
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
