@@ -19,10 +19,19 @@ public record StateStores(
         LevelStore level) {
     /** Opens the stores of an engine. */
     public static StateStores of(Engine engine) {
+        return of(engine, false);
+    }
+
+    /** For an engine of which only the rows are kept. It shares values at any level. */
+    public static StateStores ofTemporary(Engine engine) {
+        return of(engine, true);
+    }
+
+    private static StateStores of(Engine engine, boolean temporary) {
         // First, because rows of an unknown level must not be read.
         var level = new LevelStore(engine);
         return new StateStores(
-                new MvccStore(engine, () -> level.isAtLeast(Level.LARGE_STORES)),
+                new MvccStore(engine, () -> temporary || level.isAtLeast(Level.LARGE_STORES)),
                 new LeaseStore(engine),
                 new MemberStore(engine),
                 new AlarmStore(engine),

@@ -42,7 +42,6 @@ import org.jspecify.annotations.Nullable;
 public final class Replay implements StateSource {
     private static final int BATCH_BYTES = 1024 * 1024;
     private static final int ROWS_AT_ONCE = 1000;
-    private static final long ENGINE_MEMORY_BYTES = 128L * 1024 * 1024;
 
     /** Revisions get a time only between marks that are at most this far apart. */
     private static final long DATED_MILLIS_MAX = 2500;
@@ -100,8 +99,7 @@ public final class Replay implements StateSource {
         UnpackedLibrary.loadRocksDb();
         Path state = PrivateFiles.createDirectory(room).resolve("state");
         DirectoryTree.delete(state);
-        return RocksDbEngine.open(
-                Files.createDirectory(state), ENGINE_MEMORY_BYTES, KeyMetadata::ofRow);
+        return RocksDbEngine.openTemporary(Files.createDirectory(state), KeyMetadata::ofRow);
     }
 
     static void visit(MvccStore keys, ByteString prefix, Consumer<KeyValue> visitor) {
@@ -125,7 +123,7 @@ public final class Replay implements StateSource {
                 reader.load(engine, new RestoreOptions(true, 0));
             }
             Files.delete(file);
-            StateStores stores = StateStores.of(engine);
+            StateStores stores = StateStores.ofTemporary(engine);
             try (var batches = new Batches(engine, stores);
                     var segments =
                             new ReadAhead(
@@ -246,7 +244,8 @@ public final class Replay implements StateSource {
         Batches(Engine engine, StateStores stores) {
             this.engine = engine;
             this.stores = stores;
-            this.compactor = new Compactor(stores.keys(), ROWS_AT_ONCE);
+            // Nobody compares its hashes, each of which would read the whole store.
+            this.compactor = new Compactor(engine, null, ROWS_AT_ONCE);
             this.batch = engine.begin();
             this.replay = new ChangeReplay(stores, batch);
         }

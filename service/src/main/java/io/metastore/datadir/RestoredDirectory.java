@@ -48,7 +48,6 @@ public final class RestoredDirectory {
     static final String LOG_ELSEWHERE = "wal-dir";
 
     private static final String ROOM = "backup";
-    private static final long ENGINE_MEMORY_BYTES = 128L * 1024 * 1024;
     private static final byte[] AUTH_ENABLED =
             "auth/authEnabled".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] OFF = {0};
@@ -198,7 +197,7 @@ public final class RestoredDirectory {
         Path work = Files.createDirectory(PrivateFiles.createDirectory(fresh).resolve(WORK));
         RestoredState restored;
         // Use an engine on disk to sort the rows, because the backup may be larger than memory.
-        try (Engine engine = RocksDbEngine.open(work, ENGINE_MEMORY_BYTES, MemberFiles.METADATA)) {
+        try (Engine engine = RocksDbEngine.openTemporary(work, MemberFiles.METADATA)) {
             try (StateSource backup = source.open(fresh.resolve(ROOM))) {
                 backup.load(engine, options);
             }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Compactor {
     private final Engine engine;
-    private final StoreHasher hasher;
+    private final @Nullable StoreHasher hasher;
     private final int stepRowsMax;
     private final LongAdder removedVersions = new LongAdder();
     private @Nullable PendingHash hash;
@@ -39,8 +39,8 @@ public final class Compactor {
         this(store.engine(), store.hasher(), stepRowsMax);
     }
 
-    /** A compactor that records its hashes in {@code hasher}. */
-    public Compactor(Engine engine, StoreHasher hasher, int stepRowsMax) {
+    /** A compactor that records its hashes in {@code hasher}; without one, it hashes nothing. */
+    public Compactor(Engine engine, @Nullable StoreHasher hasher, int stepRowsMax) {
         if (stepRowsMax < 1) {
             throw new IllegalArgumentException("stepRowsMax " + stepRowsMax);
         }
@@ -74,7 +74,7 @@ public final class Compactor {
                 return false;
             }
             if (snapshot.get(Keyspace.META, MetaRows.COMPACTING) == null) {
-                hash = hasher.compactionBegins(snapshot, progress.target());
+                hash = hasher == null ? null : hasher.compactionBegins(snapshot, progress.target());
             } else if (!progress.equals(hashed)) {
                 // The state was replaced.
                 hash = null;

@@ -63,6 +63,12 @@ public final class RocksDbEngine implements Engine {
         }
     }
 
+    /** Like {@link #open}, for a command that sorts rows. Less memory would mean more merges. */
+    public static RocksDbEngine openTemporary(Path directory, RowMetadata metadata) {
+        long bytes = Math.min(FamilyOptions.WHOLE_INDEX_BUDGET_BYTES_MIN, MemoryBudget.resolve(0));
+        return open(directory, bytes, metadata);
+    }
+
     private void use(Database database) {
         commitMetadata = CommitMetadata.read(database);
         current = database;
