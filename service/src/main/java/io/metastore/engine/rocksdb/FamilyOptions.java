@@ -2,11 +2,13 @@ package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Keyspace;
 import java.util.List;
+import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.DataBlockIndexType;
 import org.rocksdb.IndexType;
 import org.rocksdb.Options;
@@ -62,6 +64,12 @@ final class FamilyOptions implements AutoCloseable {
 
     /** In INDEX, every put causes a deletion sooner or later. Only long runs slow scans down. */
     private static final long INDEX_DELETIONS_IN_WINDOW = 1000;
+
+    /**
+     * The blocks of a deleted file leave the cache, unless fewer than one in so many are in it.
+     * They would otherwise fill the whole budget, however small the store is.
+     */
+    private static final String UNCACHE_AGGRESSIVENESS = "100000";
 
     private final BloomFilter filter = new BloomFilter(FILTER_BITS_PER_KEY, false);
     private final TablePropertiesCollectorFactory deletions =
@@ -132,8 +140,13 @@ final class FamilyOptions implements AutoCloseable {
             BlockBasedTableConfig table,
             long writeBufferBytes,
             List<TablePropertiesCollectorFactory> collectors) {
-        // Only these options support a table properties collector.
-        try (Options all = new Options()) {
+        // The Java API has this option only as text.
+        var uncaching = new Properties();
+        uncaching.setProperty("uncache_aggressiveness", UNCACHE_AGGRESSIVENESS);
+        // Only the options of a whole database support a table properties collector.
+        try (var database = new DBOptions();
+                var family = ColumnFamilyOptions.getColumnFamilyOptionsFromProps(uncaching);
+                Options all = new Options(database, family)) {
             all.setTablePropertiesCollectorFactory(collectors);
             return new ColumnFamilyOptions(all)
                     .setWriteBufferSize(writeBufferBytes)

@@ -2,6 +2,7 @@ package io.metastore.engine.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.Eventually;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
@@ -47,6 +48,15 @@ class MemoryBudgetTest {
             assertThat(engine.nativeMemoryBytes()).as("after a scan").isLessThan(budget / 2);
             keys.forEach(key -> assertThat(engine.get(Keyspace.HISTORY, key)).isNotNull());
             assertThat(engine.nativeMemoryBytes()).isBetween(budget / 2, budget + SLACK_BYTES);
+
+            try (WriteBatch batch = engine.begin()) {
+                keys.forEach(key -> batch.delete(Keyspace.HISTORY, key));
+                batch.commit();
+            }
+            engine.defragment();
+            Eventually.until(
+                    "the blocks of deleted files have left the cache",
+                    () -> engine.nativeMemoryBytes() < budget / 2);
         }
     }
 
