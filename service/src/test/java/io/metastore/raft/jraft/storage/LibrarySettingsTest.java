@@ -3,6 +3,7 @@ package io.metastore.raft.jraft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
+import com.alipay.sofa.jraft.util.ByteBufferCollector;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,20 +40,38 @@ class LibrarySettingsTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void the_native_library_of_the_log_is_the_one_that_all_processes_share() throws Exception {
+        assertThat(outputOf(Mapped.class))
+                .contains("/" + Environment.getJniLibraryFileName("rocksdbjni"));
+    }
+
+    /** Runs as a program of its own, because the library reads its properties once. */
+    static final class Recycling {
+        public static void main(String[] arguments) {
+            LibrarySettings.apply();
+            System.out.print("kept=" + ByteBufferCollector.allocateByRecyclers(1).recycle());
+        }
+    }
+
+    @Test
+    void a_leader_does_not_keep_the_buffers_of_entries_that_it_has_sent() throws Exception {
+        assertThat(outputOf(Recycling.class)).contains("kept=false");
+    }
+
+    private static String outputOf(Class<?> program) throws Exception {
         Process process =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "-XX:TieredStopAtLevel=1",
                                 "-cp",
                                 System.getProperty("java.class.path"),
-                                Mapped.class.getName())
+                                program.getName())
                         .redirectError(ProcessBuilder.Redirect.DISCARD)
                         .start();
         // ISO 8859-1, because a path may contain any byte.
-        String mapped =
+        String output =
                 new String(process.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
 
         assertThat(process.waitFor()).isZero();
-        assertThat(mapped).contains("/" + Environment.getJniLibraryFileName("rocksdbjni"));
+        return output;
     }
 }
