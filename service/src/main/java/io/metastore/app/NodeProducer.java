@@ -146,6 +146,7 @@ final class NodeProducer {
                                 config.member().stateDirectory(),
                                 config.values().whole("rocksdb-memory-bytes"),
                                 MemberFiles.METADATA);
+                RegularMarking.start(RegularMarking.PERIOD);
                 yield new StateStorage(engine, engine.snapshots(), false, MemberFiles.SNAPSHOTS);
             }
         };

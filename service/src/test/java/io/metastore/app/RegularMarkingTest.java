@@ -1,0 +1,47 @@
+package io.metastore.app;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.lang.ref.WeakReference;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+final class RegularMarkingTest {
+    /** Allocates next to nothing, and ends after two collections. */
+    static final class Member {
+        public static void main(String[] arguments) throws InterruptedException {
+            RegularMarking.start(Duration.ofMillis(10));
+            for (int collections = 0; collections < 2; collections++) {
+                var garbage = new WeakReference<>(new Object());
+                for (int waits = 0; !garbage.refersTo(null) && waits < 3_000; waits++) {
+                    Thread.sleep(10);
+                }
+            }
+        }
+    }
+
+    @Test
+    void with_the_options_of_a_member_the_heap_is_marked_again_and_again_beside_requests()
+            throws Exception {
+        Process process =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "@src/main/jvm/jvm.options",
+                                "-Xlog:gc",
+                                "-cp",
+                                "target/classes" + File.pathSeparator + "target/test-classes",
+                                Member.class.getName())
+                        .redirectErrorStream(true)
+                        .start();
+        String log = new String(process.getInputStream().readAllBytes(), UTF_8);
+
+        assertThat(process.waitFor()).isZero();
+        assertThat(log.lines().filter(line -> line.contains("(Concurrent Start) (System.gc())")))
+                .as(log)
+                .hasSizeGreaterThan(1);
+        assertThat(log).doesNotContain("Pause Full");
+    }
+}
