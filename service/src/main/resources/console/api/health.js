@@ -26,7 +26,7 @@ export async function look() {
   try {
     const {data} = await readStatus();
     const since = data.cluster.leader ? 0 : health.value.leaderlessSince || Date.now();
-    readLocally(data.member.role === 'learner' ? 'LEARNER' : since > 0 && 'NEEDS_LEADER');
+    readLocally(data.member.servesClients === false ? 'LEARNER' : since > 0 && 'NEEDS_LEADER');
     const lost = health.value.lost || Boolean(health.value.status?.cluster.leader);
     health.set({status: data, at: Date.now(), problem: null, leaderlessSince: since, lost});
   } catch (problem) {

@@ -25,7 +25,7 @@ export const session = {
     if (document.body.dataset.mode === 'read_only') return 'console';
     if (hasAlarm('CORRUPT')) return 'corrupt';
     if (health.value.leaderlessSince) return 'leader';
-    if (health.value.status?.member.role === 'learner') return 'learner';
+    if (health.value.status?.member.servesClients === false) return 'learner';
     return this.user && !this.all && this.permissions.every(({type}) => type === 'read') ? 'role' : '';
   },
   get readOnly() { return this.reason !== ''; },

@@ -446,6 +446,7 @@ export default {
   'members.upgrade': 'The upgrade from level {level} to level {targetLevel} is not finished',
   'members.upgradeWaits': 'Start {names} with the new program. Then run {command}.',
   'members.upgradeReady': 'All members run the new program and can still go back. To finish, run {command}. After that, there is no way back.',
+  'members.priority': 'Leader priority',
   'members.behind': 'Behind',
   'members.size': 'Data',
   'members.add': 'Add a member',

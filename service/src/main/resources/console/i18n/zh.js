@@ -419,6 +419,7 @@ export default {
   'members.upgrade': '从级别 {level} 到级别 {targetLevel} 的升级尚未完成',
   'members.upgradeWaits': '请用新程序启动 {names}，然后运行 {command}。',
   'members.upgradeReady': '所有成员都已运行新程序，目前仍可回退。运行 {command} 以完成升级，之后将无法回退。',
+  'members.priority': '领导者优先级',
   'members.behind': '落后',
   'members.size': '数据',
   'members.add': '添加成员',

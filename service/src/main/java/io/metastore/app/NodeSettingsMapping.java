@@ -8,6 +8,7 @@ import io.metastore.node.NodeSettings;
 import io.metastore.node.admission.HeapShares;
 import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.membership.ClusterJoin;
+import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
 import io.metastore.raft.ConsensusConfig;
@@ -15,6 +16,7 @@ import io.metastore.raft.Peer;
 import io.metastore.raft.ReadMode;
 import io.metastore.watch.WatchLimits;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +63,10 @@ final class NodeSettingsMapping {
                         values.flag("strict-reconfig-check"),
                         values.count("max-learners"),
                         timeoutMillis),
+                new Placement(
+                        values.count("leader-priority"),
+                        values.given("leader-priority-file").map(Path::of).orElse(null),
+                        values.flag("learner-serves-clients")),
                 values.whole("snapshot-count"),
                 values.count("max-txn-ops"),
                 values.millis("warning-apply-duration"),

@@ -108,7 +108,7 @@ public final class Node implements AutoCloseable {
         lockWaiters = new Waiters(settings.requests().lockWaitersMax());
         watches = createWatchHub();
         stores.auth().onChange(watches::permissionsChanged);
-        cluster = new ClusterView(settings.identity(), stores.members());
+        cluster = new ClusterView(settings.identity(), stores.members(), settings.placement());
         membership =
                 new MembershipController(
                         cluster,
@@ -123,7 +123,7 @@ public final class Node implements AutoCloseable {
                         replication.proposals(),
                         environment.timer(),
                         settings.consensus().forceNewCluster());
-        gate = new MemberGate(this::isRecovering, cluster::isLearner, cluster::isCorrupt);
+        gate = new MemberGate(this::isRecovering, cluster::isRestrictedLearner, cluster::isCorrupt);
         stores.alarms().onChange(this::alarmsChanged);
         authentication =
                 new Authentication(
@@ -280,6 +280,7 @@ public final class Node implements AutoCloseable {
         StatusResponse status = services.maintenance().status();
         return services.upgrades()
                 .report()
+                .mergeFrom(membership.candidacy(replication.disk().hasRoom()))
                 .setCommittedIndex(status.getRaftIndex())
                 .setAppliedIndex(status.getRaftAppliedIndex())
                 .setVersion(status.getVersion())

@@ -7,6 +7,7 @@ import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.kv.KvLimits;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
+import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
 import io.metastore.raft.ConsensusConfig;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
  *
  * @param stateDirectory where the engine keeps its files, if it has any
  * @param reconfiguration how the member list may change
+ * @param placement whether this member should lead, and what it serves as a learner
  * @param snapshotEntries log entries after which a snapshot is taken
  * @param txnOpsMax operations that one list of a txn may hold
  * @param slowApplyMillis how long an entry may take to apply before it counts as slow
@@ -34,6 +36,7 @@ public record NodeSettings(
         ProposalLimits proposals,
         WatchLimits watches,
         ReconfigurationRules reconfiguration,
+        Placement placement,
         long snapshotEntries,
         int txnOpsMax,
         long slowApplyMillis,

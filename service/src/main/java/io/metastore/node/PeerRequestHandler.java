@@ -8,6 +8,7 @@ import io.metastore.node.remote.RemoteRequests;
 import io.metastore.node.replication.LeaderLog;
 import io.metastore.peer.PeerRequest;
 import io.metastore.peer.ProgressResponse;
+import io.metastore.peer.RequestOutcome;
 import io.metastore.raft.PeerHandler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -69,6 +70,10 @@ final class PeerRequestHandler implements PeerHandler {
             case DEFRAGMENTATION -> remote.defragment();
             case LEADERSHIP_TRANSFER ->
                     remote.moveLeader(request.getLeadershipTransfer().getTargetId());
+            case LEADER_HOLD -> {
+                membership.placement().hold(request.getLeaderHold().getTerm());
+                yield CompletableFuture.completedStage(RequestOutcome.getDefaultInstance());
+            }
             case REQUEST_NOT_SET -> unknown();
         };
     }

@@ -1,5 +1,5 @@
 import {html} from '../../lib.js';
-import {bytes, t} from '../../i18n/text.js';
+import {bytes, number, t} from '../../i18n/text.js';
 import {Badge, Button, Table} from '../../parts/controls.js';
 import {ActionsTitle} from '../../parts/facts.js';
 import {Behind} from '../overview/members.js';
@@ -18,6 +18,8 @@ export function MemberTable({members, mayChange, onOpen}) {
     {title: t('members.role'), cell: member => html`<${Role} member=${member} />`},
     {title: t('members.addresses'), wide: true, grow: true, cell: member => html`
       <${Addresses} member=${member} />`},
+    ...(members.some(({state}) => state && state.leaderPriority !== 1) ? [{title: t('members.priority'), numeric: true, wide: true,
+      cell: ({state}) => (state ? number(state.leaderPriority) : '–')}] : []),
     {title: t('members.behind'), numeric: true, wide: true,
       cell: ({state}) => (state ? html`<${Behind} state=${state} />` : '–')},
     {title: t('members.size'), numeric: true, wide: true,

@@ -72,7 +72,9 @@ class EndpointToolsTest {
             assertThat(tool.run(flags)).isZero();
             assertThat(tool.out())
                     .contains("},\"MetaStore\":{\"version\":\"" + ThisProgram.version())
-                    .endsWith("\"highestLevel\":%d,\"level\":%d}}]\n".formatted(level, level));
+                    .endsWith(
+                            "\"highestLevel\":%d,\"level\":%d,\"leaderPriority\":1}}]\n"
+                                    .formatted(level, level));
         }
     }
 
@@ -95,6 +97,21 @@ class EndpointToolsTest {
         assertThat(tool.out())
                 .contains(
                         "[{\"member\":\"a\",\"sending\":true,\"bytes\":20000,\"totalBytes\":90000},");
+    }
+
+    @Test
+    void the_status_has_a_column_for_priorities_unless_all_have_the_default() {
+        member.version = VersionResponse.newBuilder().setLeaderPriority(1).build();
+        assertThat(run("status", "-w", "table")).isZero();
+        assertThat(tool.out()).doesNotContain("PRIORITY");
+
+        member.version = VersionResponse.newBuilder().setLevel(4).setLeaderPriority(0).build();
+        assertThat(run("status", "-w", "table")).isZero();
+        assertThat(tool.out())
+                .containsPattern("LEVEL │ +LEADER PRIORITY ")
+                .containsPattern("4 +│ +0 +│\n");
+        assertThat(run("status", "-w", "json")).isZero();
+        assertThat(tool.out()).contains("\"leaderPriority\":0");
     }
 
     @Test

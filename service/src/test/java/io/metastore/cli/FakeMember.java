@@ -59,6 +59,7 @@ final class FakeMember implements AutoCloseable {
     final List<String> tokens = new CopyOnWriteArrayList<>();
     final List<Member> members = new CopyOnWriteArrayList<>();
     boolean learner;
+    boolean servesClients;
     boolean alarm;
     volatile boolean full;
     boolean keysOfOthers;
@@ -150,6 +151,10 @@ final class FakeMember implements AutoCloseable {
     private final class Cluster extends ClusterGrpc.ClusterImplBase {
         @Override
         public void memberList(MemberListRequest request, StreamObserver<MemberListResponse> to) {
+            if (learner && !servesClients) {
+                refuse(EtcdError.NOT_SUPPORTED_FOR_LEARNER, to);
+                return;
+            }
             var answer = MemberListResponse.newBuilder().setHeader(header());
             answer(request, answer.addAllMembers(members).build(), to);
         }

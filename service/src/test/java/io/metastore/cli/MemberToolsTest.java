@@ -146,6 +146,17 @@ class MemberToolsTest {
     }
 
     @Test
+    void a_learner_that_serves_clients_is_used_whichever_endpoint_is_tried_first() {
+        member.learner = true;
+        member.servesClients = true;
+        String endpoints = member.endpoint() + ",http://127.0.0.1:1";
+
+        for (int run = 0; run < 8; run++) {
+            assertThat(tool.run("member", "list", "--endpoints", endpoints)).isZero();
+        }
+    }
+
+    @Test
     void mistakes_in_the_command_line_are_explained() {
         assertThat(run("remove", "zz")).isEqualTo(ExitCode.USAGE);
         assertThat(tool.err()).contains("hexadecimal");

@@ -38,7 +38,7 @@ public final class StubProbe implements NodeProbe {
     }
 
     @Override
-    public boolean isLearner() {
+    public boolean isRestrictedLearner() {
         return learner;
     }
 

@@ -14,6 +14,7 @@ import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
+import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
 import io.metastore.node.runtime.NodeDurations;
@@ -55,23 +56,27 @@ public final class SoloMember implements AutoCloseable {
     }
 
     public SoloMember(AuditLog auditLog) throws Exception {
-        this(false, auditLog);
+        this(false, Placement.DEFAULT, auditLog);
         regainMajority();
     }
 
     /** A member that has started, but knows no leader before {@link #regainMajority}. */
     public static SoloMember withoutMajority() {
-        return new SoloMember(false, AuditLog.OFF);
+        return new SoloMember(false, Placement.DEFAULT, AuditLog.OFF);
     }
 
     /** A member that the member list has as a learner. Its log works all the same. */
     public static SoloMember learner() throws Exception {
-        var member = new SoloMember(true, AuditLog.OFF);
+        return learner(Placement.DEFAULT);
+    }
+
+    public static SoloMember learner(Placement placement) throws Exception {
+        var member = new SoloMember(true, placement, AuditLog.OFF);
         member.regainMajority();
         return member;
     }
 
-    private SoloMember(boolean learner, AuditLog auditLog) {
+    private SoloMember(boolean learner, Placement placement, AuditLog auditLog) {
         var engine = new MemoryEngine();
         var storage =
                 new StateStorage(
@@ -81,7 +86,7 @@ public final class SoloMember implements AutoCloseable {
                         new SnapshotFormats(List.of(new SnapshotFileFormat())));
         node =
                 new Node(
-                        settings(learner),
+                        settings(learner, placement),
                         storage,
                         consensus,
                         NodeEnvironment.ofThisMachine(
@@ -101,7 +106,7 @@ public final class SoloMember implements AutoCloseable {
         return node;
     }
 
-    private static NodeSettings settings(boolean learner) {
+    private static NodeSettings settings(boolean learner, Placement placement) {
         Member self =
                 Member.newBuilder()
                         .setID(1)
@@ -128,6 +133,7 @@ public final class SoloMember implements AutoCloseable {
                 ProposalLimits.of(REQUEST_BYTES_MAX, TIMEOUT_MILLIS, 256 << 20, 32_768, 16 << 20),
                 WatchLimits.defaults(),
                 new ReconfigurationRules(true, 1, TIMEOUT_MILLIS),
+                placement,
                 1_000_000,
                 128,
                 100_000,

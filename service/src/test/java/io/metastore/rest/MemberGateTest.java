@@ -28,6 +28,7 @@ import io.metastore.node.access.Origin;
 import io.metastore.node.access.UnavailableException;
 import io.metastore.node.access.WatchAccess;
 import io.metastore.node.maintenance.BackupStream;
+import io.metastore.node.membership.Placement;
 import io.metastore.node.raftkv.NodeFacts;
 import io.metastore.node.raftkv.RaftKvService;
 import io.metastore.rest.routing.Route;
@@ -136,6 +137,8 @@ final class MemberGateTest {
                 raftKv().get(GetRequest.newBuilder().setKey(KEY).build(), client));
         assertThat(watch()).isCompletedWithValue(EtcdError.NOT_SUPPORTED_FOR_LEARNER);
 
+        assertThat(json(rest.get("/status")).findPath("servesClients").toString())
+                .isEqualTo("false");
         assertThat(rest.get("/kv/a?serializable=true").statusCode()).isEqualTo(404);
         assertServed("/kv?serializable=true", "/status", "/api/v1/session", "/api/v1/backup");
         await(
@@ -143,6 +146,31 @@ final class MemberGateTest {
                                 GetRequest.newBuilder().setKey(KEY).setSerializable(true).build(),
                                 client));
         await(raftKv().nodeInfo(GetNodeInfoRequest.getDefaultInstance(), client));
+    }
+
+    @Test
+    void a_learner_that_serves_clients_serves_everything_and_is_ready() throws Exception {
+        start(SoloMember.learner(new Placement(0, null, true)));
+        var gate = services.callers().gate();
+        var probe =
+                new KvProbe(
+                        services.kv(),
+                        services.maintenance(),
+                        node.leadership(),
+                        () -> false,
+                        gate);
+
+        assertThat(rest.put("/kv/a", "1").statusCode()).isEqualTo(201);
+        assertServed("/kv/a", "/kv", "/api/v1/members");
+        await(raftKv().put(PutRequest.newBuilder().setKey(KEY).build(), client));
+        await(raftKv().get(GetRequest.newBuilder().setKey(KEY).build(), client));
+        assertThat(watch()).isNotDone();
+        assertThat(gate.admitsAll()).isTrue();
+        assertThat(probe.isRestrictedLearner()).isFalse();
+        var status = json(rest.get("/status"));
+        assertThat(status.findPath("role").asText()).isEqualTo("learner");
+        assertThat(status.findPath("servesClients").toString()).isEqualTo("true");
+        assertThat(status.findPath("leaderPriority").toString()).isEqualTo("0");
     }
 
     @Test

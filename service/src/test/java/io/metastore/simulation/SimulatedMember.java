@@ -13,6 +13,7 @@ import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
+import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
 import io.metastore.node.runtime.NodeDurations;
@@ -55,6 +56,7 @@ final class SimulatedMember {
     private final List<Runnable> connections = new ArrayList<>();
     private @Nullable Run run;
     private int runs;
+    private int leaderPriority = Placement.PRIORITY_DEFAULT;
 
     /** What a crash ends. */
     private record Run(
@@ -75,6 +77,11 @@ final class SimulatedMember {
 
     String name() {
         return "m" + id;
+    }
+
+    /** Takes effect at the next start. */
+    void setLeaderPriority(int priority) {
+        leaderPriority = priority;
     }
 
     Hazards hazards() {
@@ -191,6 +198,7 @@ final class SimulatedMember {
                 ProposalLimits.of(1 << 20, REQUEST_MILLIS_MAX, 64 << 20, 32_768, 16 << 20),
                 new WatchLimits(1_000, 100, 4, 2_000, 500, 5, 500, 3, 500, 100, 3_000_000_000L),
                 new ReconfigurationRules(false, 3, REQUEST_MILLIS_MAX),
+                new Placement(leaderPriority, null, false),
                 SNAPSHOT_ENTRIES,
                 128,
                 Long.MAX_VALUE / 2_000_000,

@@ -224,8 +224,9 @@ public final class Launcher implements AutoCloseable {
     }
 
     /** The same for a cluster with a network between its members. */
-    public Member prepareJoiner(String name, List<Member> others, Network network) {
-        Member member = prepareJoiner(name, others, endpoints(name, network, false));
+    public Member prepareJoiner(
+            String name, List<Member> others, Network network, String... moreFlags) {
+        Member member = prepareJoiner(name, others, endpoints(name, network, false), moreFlags);
         network.admit(member);
         return member;
     }

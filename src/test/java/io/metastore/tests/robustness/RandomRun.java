@@ -2,6 +2,7 @@ package io.metastore.tests.robustness;
 
 import io.metastore.tests.client.Await;
 import io.metastore.tests.cluster.Cluster;
+import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Product;
 import io.metastore.tests.robustness.history.HistoryFolder;
 import io.metastore.tests.robustness.load.LeaseHolders;
@@ -32,6 +33,11 @@ final class RandomRun {
     RandomRun(Cluster cluster) {
         this.cluster = cluster;
         this.members = new Members(cluster.members());
+    }
+
+    /** Clients and faults also reach this member, which has joined the cluster. */
+    void include(Member member) {
+        members.add(member);
     }
 
     /** Causes these faults one after the other, while maintenance continues. */

@@ -2,9 +2,11 @@ package io.metastore.tests.robustness;
 
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Launcher;
+import io.metastore.tests.cluster.Product;
 import io.metastore.tests.junit.OnCluster;
 import io.metastore.tests.robustness.nemesis.Cut;
 import io.metastore.tests.robustness.nemesis.Kill;
+import io.metastore.tests.robustness.nemesis.ReadReplica;
 import io.metastore.tests.robustness.nemesis.Replacement;
 import io.metastore.tests.robustness.nemesis.Standstill;
 import org.junit.jupiter.api.Tag;
@@ -26,15 +28,18 @@ final class RobustnessIT {
 
     @Test
     void clients_are_told_nothing_but_the_truth_and_the_cluster_heals() {
-        Cluster cluster = launcher.prepareInNetwork();
+        Cluster cluster = launcher.prepareInNetwork(ReadReplica.ROOM);
         cluster.start();
-        new RandomRun(cluster)
-                .execute(
-                        launcher.logs().resolve("history"),
-                        new Kill(),
-                        new Standstill(),
-                        new Cut(),
-                        new Replacement(launcher));
+        RandomRun run = new RandomRun(cluster);
+        if (cluster.setup().product() == Product.METASTORE) {
+            run.include(ReadReplica.join(launcher, cluster));
+        }
+        run.execute(
+                launcher.logs().resolve("history"),
+                new Kill(),
+                new Standstill(),
+                new Cut(),
+                new Replacement(launcher));
         cluster.close();
     }
 }

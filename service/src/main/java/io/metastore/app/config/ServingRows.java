@@ -31,6 +31,9 @@ final class ServingRows {
             storage|choice memory/rocksdb|memory|EFFECTIVE|Storage engine: memory keeps the data on the heap, rocksdb on disk. It can change between starts and differ between members.
             rocksdb-memory-bytes|int 0|0|EFFECTIVE|Memory for RocksDB's caches and write buffers, at least 64 MiB; 0 means a quarter of the machine's memory. From 512 MiB on, RocksDB uses about 1.5 more bytes per key.
             read-mode|choice index/lease|index|EFFECTIVE|How the leader confirms its leadership before a linearizable read: index asks a majority, lease relies on the clocks of the members.
+            leader-priority|int 0 1000000|1|EFFECTIVE|The leader hands over to a voter with a higher number that has kept up for 30 s. Use 0 for a member that should not lead; it still can if it is needed.
+            leader-priority-file|path||EFFECTIVE|File with a number that overrides leader-priority. It is read again every second, so the priority can change without a restart.
+            learner-serves-clients|bool|false|EFFECTIVE|As a learner, this member also serves watches, linearizable reads and writes, and counts as ready. That makes it a read replica.
             id|int 1 7||EFFECTIVE|Position of this member in --cluster, starting with 1. Its name becomes node<id>.
             cluster|urls||EFFECTIVE|Peer URLs of all members in order. Replaces name, initial-cluster and initial-advertise-peer-urls.
             port|text||EFFECTIVE|Client port on localhost, with TLS if cert-file or auto-tls is given. Replaces listen-client-urls.

@@ -71,8 +71,8 @@ public final class KvProbe implements NodeProbe {
     }
 
     @Override
-    public boolean isLearner() {
-        return maintenance.status().getIsLearner();
+    public boolean isRestrictedLearner() {
+        return gate.isRestrictedLearner();
     }
 
     @Override

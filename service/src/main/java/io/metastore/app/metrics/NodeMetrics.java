@@ -22,6 +22,7 @@ public final class NodeMetrics {
         versions(node.identity().memberId());
         program(node.services().upgrades());
         leadership(node);
+        placement(node);
         proposals(node);
         reads(node.stats());
         changes(node.stats());
@@ -93,6 +94,21 @@ public final class NodeMetrics {
                 "etcd_server_leader_changes_seen_total",
                 "Number of leader changes seen.",
                 node.leadership()::changesSeen);
+    }
+
+    private void placement(Node node) {
+        meters.gauge(
+                "metastore_leader_priority",
+                "The leader priority of this member.",
+                node.cluster()::leaderPriority);
+        meters.counter(
+                "metastore_leader_priority_transfers_total",
+                "Number of times that this member has handed over to one with a higher priority.",
+                node.membership().placement()::transfers);
+        meters.counter(
+                "metastore_leader_priority_transfer_failures_total",
+                "Number of times that a member with a higher priority did not take over.",
+                node.membership().placement()::failures);
     }
 
     private void proposals(Node node) {

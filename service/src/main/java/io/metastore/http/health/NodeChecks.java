@@ -29,7 +29,10 @@ public final class NodeChecks {
                                 "serializable_read",
                                 () -> probe.serving().thenCompose(ok -> probe.serializableRead())),
                         reading("linearizable_read", probe::linearizableRead),
-                        testing("non_learner", () -> !probe.isLearner(), "member is a learner"));
+                        testing(
+                                "non_learner",
+                                () -> !probe.isRestrictedLearner(),
+                                "member is a learner"));
         readyz = Stream.concat(ofEtcd.stream(), further.stream()).toList();
     }
 

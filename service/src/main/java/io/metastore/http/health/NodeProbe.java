@@ -22,7 +22,8 @@ public interface NodeProbe {
 
     boolean hasLeader();
 
-    boolean isLearner();
+    /** Whether the member is a learner that does not serve all requests. */
+    boolean isRestrictedLearner();
 
     /**
      * The names of the alarms raised by any member, such as {@code NOSPACE} and {@code CORRUPT}.

@@ -11,7 +11,8 @@ import java.util.function.BooleanSupplier;
  * <ul>
  *   <li>A member that is <em>recovering</em> serves nothing. It has not yet applied its log again,
  *       so its keys, its users and the switch for authentication may all be missing or old.
- *   <li>A learner serves its status and local reads.
+ *   <li>A learner serves its status and local reads, unless it has {@code
+ *       --learner-serves-clients}.
  *   <li>A member that the alarm CORRUPT names serves its status and what a repair needs.
  * </ul>
  */
@@ -38,6 +39,11 @@ public final class MemberGate {
     /** Whether this member must not serve its data, because it differs from that of the others. */
     public boolean isCorrupt() {
         return corrupt.getAsBoolean();
+    }
+
+    /** Whether this member is a learner that serves only its status and local reads. */
+    public boolean isRestrictedLearner() {
+        return learner.getAsBoolean();
     }
 
     /** Whether this member admits requests of all kinds. */

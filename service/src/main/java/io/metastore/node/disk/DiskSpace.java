@@ -66,6 +66,11 @@ public final class DiskSpace {
         return level;
     }
 
+    /** Whether the free space allows all requests. */
+    public boolean hasRoom() {
+        return level() == Level.ENOUGH;
+    }
+
     public long reserveBytes() {
         return reserveBytes;
     }

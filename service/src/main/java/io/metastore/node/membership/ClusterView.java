@@ -17,6 +17,8 @@ import java.util.Optional;
 public final class ClusterView {
     private final Identity identity;
     private final MemberStore store;
+    private final Placement placement;
+    private volatile int leaderPriority;
     private volatile MemberView view;
     private volatile boolean current;
     private volatile boolean learner;
@@ -24,7 +26,13 @@ public final class ClusterView {
     private volatile boolean corrupt;
 
     public ClusterView(Identity identity, MemberStore store) {
+        this(identity, store, Placement.DEFAULT);
+    }
+
+    public ClusterView(Identity identity, MemberStore store, Placement placement) {
         this.identity = identity;
+        this.placement = placement;
+        this.leaderPriority = placement.leaderPriority();
         this.store = store;
         this.view = read();
         this.learner = isLearner(view);
@@ -101,6 +109,24 @@ public final class ClusterView {
     /** Whether this member is a learner. */
     public boolean isLearner() {
         return learner;
+    }
+
+    /** Whether this member is a learner that serves only its status and local reads. */
+    public boolean isRestrictedLearner() {
+        return learner && !placement.learnerServesClients();
+    }
+
+    Placement placement() {
+        return placement;
+    }
+
+    /** The present leader priority of this member. */
+    public int leaderPriority() {
+        return leaderPriority;
+    }
+
+    void setLeaderPriority(int priority) {
+        leaderPriority = priority;
     }
 
     /** Whether this member has been removed from the list for good. */

@@ -44,7 +44,10 @@ final class CorruptMembers {
             return;
         }
         if (cluster.isCorrupt()) {
-            health.mostAdvancedVoter().ifPresent(voter -> await(handOver.apply(voter.getID())));
+            health.successors().stream()
+                    .filter(health::isActive)
+                    .findFirst()
+                    .ifPresent(id -> await(handOver.apply(id)));
         } else {
             cluster.corruptMembers().stream()
                     .filter(cluster::isRemoved)

@@ -8,12 +8,14 @@ import io.metastore.node.access.Caller;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.raft.Consensus;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /** Moves leadership from this member to another voter. Any thread. */
 public final class LeadershipTransfer {
@@ -55,7 +57,19 @@ public final class LeadershipTransfer {
             throw EtcdError.BAD_LEADER_TRANSFEREE.exception();
         }
         return move(target, timeoutMillis)
+                .thenCompose(moved -> hold(target))
                 .thenApplyAsync(moved -> MoveLeaderResponse.getDefaultInstance(), executor);
+    }
+
+    /**
+     * Keeps the new leader from handing over by priority. It is told before the client gets its
+     * response, because this member is often stopped next. An older program rejects the request,
+     * but does not hand over either.
+     */
+    private CompletionStage<Boolean> hold(long target) {
+        return new PeerRequestSender(consensus)
+                .holdLeadership(target, leadership.leader().term())
+                .handle((outcome, failure) -> failure == null);
     }
 
     CompletionStage<Void> move(long target, long millis) {
@@ -87,12 +101,20 @@ public final class LeadershipTransfer {
     }
 
     /** Moves leadership before this member stops; gives up after the given time. Blocks. */
-    void handOver(long successor, long millis) {
+    void handOver(Supplier<CompletionStage<Optional<Long>>> successor, long millis) {
         if (!leadership.isSelf()) {
             return;
         }
         try {
-            move(successor, millis).toCompletableFuture().get(millis, TimeUnit.MILLISECONDS);
+            successor
+                    .get()
+                    .thenCompose(
+                            found ->
+                                    found.map(id -> move(id, millis))
+                                            .orElseGet(
+                                                    () -> CompletableFuture.completedStage(null)))
+                    .toCompletableFuture()
+                    .get(millis, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {

@@ -12,6 +12,7 @@ import io.metastore.peer.ProgressResponse;
  * @param dataBytes the size of its data
  * @param dataBytesInUse the part of it that defragmentation would keep
  * @param roundTripNanos how long its response took; 0 for this member
+ * @param leaderPriority its {@code --leader-priority}
  */
 public record MemberReport(
         String version,
@@ -19,7 +20,8 @@ public record MemberReport(
         long entriesBehind,
         long dataBytes,
         long dataBytesInUse,
-        long roundTripNanos) {
+        long roundTripNanos,
+        int leaderPriority) {
     static MemberReport of(ProgressResponse progress, long committedIndex, long roundTripNanos) {
         return new MemberReport(
                 progress.getVersion(),
@@ -27,6 +29,7 @@ public record MemberReport(
                 Math.max(0, committedIndex - progress.getAppliedIndex()),
                 progress.getDataBytes(),
                 progress.getDataBytesInUse(),
-                roundTripNanos);
+                roundTripNanos,
+                Placement.priorityOf(progress));
     }
 }

@@ -8,10 +8,13 @@ import io.metastore.node.replication.Proposals;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.peer.ClusterResponse;
+import io.metastore.peer.LeaderFitness;
+import io.metastore.peer.ProgressResponse;
 import io.metastore.peer.PromotionCheckResponse;
 import io.metastore.peer.RaftMembershipResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.Peer;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +41,8 @@ public final class MembershipController {
     private final Reconfiguration reconfiguration;
     private final RemovalDetector removal;
     private final LeadershipTransfer transfer;
+    private final LeaderPlacement placement;
+    private volatile boolean stopping;
 
     public MembershipController(
             ClusterView cluster,
@@ -62,6 +67,11 @@ public final class MembershipController {
         transfer =
                 new LeadershipTransfer(
                         cluster, leadership, consensus, timer, rules.timeoutMillis());
+        placement = new LeaderPlacement(cluster, health, leadership, this::moveTo, environment);
+    }
+
+    private CompletionStage<Void> moveTo(long successor) {
+        return transfer.move(successor, rules.timeoutMillis());
     }
 
     /**
@@ -79,12 +89,8 @@ public final class MembershipController {
         ClusterMonitor monitor =
                 new ClusterMonitor(cluster, health, leadership, alarms, environment);
         CorruptMembers corrupt =
-                new CorruptMembers(
-                        cluster,
-                        health,
-                        leadership,
-                        successor -> transfer.move(successor, rules.timeoutMillis()),
-                        clearCorrupt);
+                new CorruptMembers(cluster, health, leadership, this::moveTo, clearCorrupt);
+        followPriorityFile();
         timer.every(PeerHealth.TICK_MILLIS, health::tick);
         timer.every(RemovalDetector.TICK_MILLIS, removal::tick);
         timer.every(ClusterMonitor.TICK_MILLIS, monitor::tick);
@@ -93,7 +99,22 @@ public final class MembershipController {
                     cluster.becameCurrent();
                     timer.every(Reconfiguration.TICK_MILLIS, reconfiguration::tick);
                     timer.every(CorruptMembers.TICK_MILLIS, corrupt::tick);
+                    timer.every(LeaderPlacement.TICK_MILLIS, placement::tick);
                 });
+    }
+
+    private void followPriorityFile() {
+        Path path = cluster.placement().leaderPriorityFile();
+        if (path != null) {
+            var file =
+                    new PriorityFile(
+                            path,
+                            cluster.placement().leaderPriority(),
+                            cluster::setLeaderPriority,
+                            environment.events()::happened);
+            file.tick();
+            environment.background().every(PriorityFile.TICK_MILLIS, file::tick);
+        }
     }
 
     /** Follows a change of the member list; apply thread. */
@@ -130,8 +151,21 @@ public final class MembershipController {
 
     /** Moves leadership to another voter before this member stops. Blocks up to the given time. */
     public void handOver(long millis) {
-        health.mostAdvancedVoter()
-                .ifPresent(successor -> transfer.handOver(successor.getID(), millis));
+        stopping = true;
+        transfer.handOver(health::confirmedSuccessor, millis);
+    }
+
+    /** What this member tells the others about itself as a possible leader. */
+    public ProgressResponse candidacy(boolean diskHasRoom) {
+        LeaderFitness running = diskHasRoom ? LeaderFitness.FIT : LeaderFitness.DISK_FULL;
+        return ProgressResponse.newBuilder()
+                .setLeaderPriority(cluster.leaderPriority())
+                .setLeaderFitness(stopping ? LeaderFitness.STOPPING : running)
+                .build();
+    }
+
+    public LeaderPlacement placement() {
+        return placement;
     }
 
     public LeadershipTransfer transfer() {

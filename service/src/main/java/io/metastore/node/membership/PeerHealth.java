@@ -1,16 +1,21 @@
 package io.metastore.node.membership;
 
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.peer.LeaderFitness;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Consensus;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +30,34 @@ final class PeerHealth {
     /** How long a member must have responded without a gap to count as healthy. */
     static final long HEALTHY_MILLIS = 5000;
 
-    private record Contact(long sinceNanos, long roundTripNanos, ProgressResponse progress) {
+    private static final Comparator<Contact> BEST_LAST =
+            Comparator.comparingInt(Contact::preference).thenComparingLong(Contact::appliedIndex);
+
+    /**
+     * @param ownIndex what this member had applied when it asked
+     * @param keepsUp whether the other one has applied what this member had when it asked before. A
+     *     number of entries would mean too much in an idle cluster and too little in a busy one
+     */
+    private record Contact(
+            long sinceNanos,
+            long roundTripNanos,
+            ProgressResponse progress,
+            long ownIndex,
+            boolean keepsUp) {
+        static final Contact NONE =
+                new Contact(
+                        0, 0, ProgressResponse.newBuilder().setAppliedIndex(-1).build(), 0, false);
+
         long appliedIndex() {
             return progress.getAppliedIndex();
+        }
+
+        boolean isFit() {
+            return keepsUp && progress.getLeaderFitness() == LeaderFitness.FIT;
+        }
+
+        int preference() {
+            return isFit() ? Placement.priorityOf(progress) : -1;
         }
     }
 
@@ -62,12 +92,13 @@ final class PeerHealth {
 
     private void ask(long id) {
         long askedNanos = nanoTime.getAsLong();
+        long ownIndex = consensus.status().appliedIndex();
         requests.progress(id)
                 .whenComplete(
                         (progress, failure) -> {
                             long roundTripNanos = nanoTime.getAsLong() - askedNanos;
                             measure(id, failure == null, roundTripNanos);
-                            update(id, failure == null ? progress : null, roundTripNanos);
+                            update(id, failure == null ? progress : null, roundTripNanos, ownIndex);
                         });
     }
 
@@ -80,13 +111,16 @@ final class PeerHealth {
         }
     }
 
-    private void update(long id, @Nullable ProgressResponse progress, long roundTripNanos) {
+    private void update(
+            long id, @Nullable ProgressResponse progress, long roundTripNanos, long ownIndex) {
         if (progress == null) {
             contacts.remove(id);
         } else {
             Contact before = contacts.get(id);
             long since = before == null ? nanoTime.getAsLong() : before.sinceNanos();
-            contacts.put(id, new Contact(since, roundTripNanos, progress));
+            long due = before == null ? ownIndex : before.ownIndex();
+            boolean keepsUp = progress.getAppliedIndex() >= due;
+            contacts.put(id, new Contact(since, roundTripNanos, progress, ownIndex, keepsUp));
         }
         asked.remove(id);
     }
@@ -133,10 +167,58 @@ final class PeerHealth {
                                         contact.roundTripNanos()));
     }
 
-    /** The other voter that may lead, responds and has applied the most. */
-    Optional<Member> mostAdvancedVoter() {
+    /** The leader priority that the member has told; the default if it does not respond. */
+    int leaderPriority(long id) {
+        Contact contact = contacts.get(id);
+        return contact == null
+                ? Placement.PRIORITY_DEFAULT
+                : Placement.priorityOf(contact.progress());
+    }
+
+    /** Whether the member responds, keeps up with this one, and knows no reason not to lead. */
+    boolean isFit(long id) {
+        Contact contact = contacts.get(id);
+        return contact != null && contact.isFit();
+    }
+
+    /**
+     * The other voters that may take over from a leader that has to go, the best one first. A
+     * priority counts only for those that are fit. Members that are corrupt or stopping are left
+     * out, and those that do not respond come last.
+     */
+    List<Long> successors() {
+        // A copy, because the order must not change during the sort.
+        Map<Long, Contact> now = new HashMap<>(contacts);
+        Function<Long, Contact> contact = id -> now.getOrDefault(id, Contact.NONE);
         return cluster.soundVoters().stream()
-                .filter(voter -> voter.getID() != cluster.self() && isActive(voter.getID()))
-                .max(Comparator.comparing(voter -> appliedIndex(voter.getID())));
+                .map(Member::getID)
+                .filter(id -> id != cluster.self() && !isStopping(contact.apply(id).progress()))
+                .sorted(Comparator.comparing(contact, BEST_LAST.reversed()))
+                .toList();
+    }
+
+    /**
+     * The best successor that says now that it is not stopping; empty if there is none. The members
+     * of a site are often stopped together, and their last responses do not show that yet.
+     */
+    CompletionStage<Optional<Long>> confirmedSuccessor() {
+        return firstStaying(successors().stream().filter(this::isActive).toList());
+    }
+
+    private CompletionStage<Optional<Long>> firstStaying(List<Long> ids) {
+        if (ids.isEmpty()) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        return requests.progress(ids.get(0))
+                .handle((progress, failure) -> failure == null && !isStopping(progress))
+                .thenCompose(
+                        stays ->
+                                stays
+                                        ? CompletableFuture.completedStage(Optional.of(ids.get(0)))
+                                        : firstStaying(ids.subList(1, ids.size())));
+    }
+
+    private static boolean isStopping(ProgressResponse progress) {
+        return progress.getLeaderFitness() == LeaderFitness.STOPPING;
     }
 }

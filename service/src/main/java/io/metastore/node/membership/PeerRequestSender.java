@@ -5,6 +5,7 @@ import com.google.protobuf.Parser;
 import io.metastore.peer.DefragmentationRequest;
 import io.metastore.peer.HistoryHashRequest;
 import io.metastore.peer.HistoryHashResponse;
+import io.metastore.peer.LeaderHoldRequest;
 import io.metastore.peer.LeadershipTransferRequest;
 import io.metastore.peer.PeerRequest;
 import io.metastore.peer.ProgressRequest;
@@ -99,6 +100,16 @@ public final class PeerRequestSender {
                                 LeadershipTransferRequest.newBuilder().setTargetId(targetId)),
                 RequestOutcome.parser(),
                 timeoutMillis);
+    }
+
+    /** Tells a member that a client has made it the leader of a term. */
+    CompletionStage<RequestOutcome> holdLeadership(long leaderId, long term) {
+        return send(
+                leaderId,
+                PeerRequest.newBuilder()
+                        .setLeaderHold(LeaderHoldRequest.newBuilder().setTerm(term)),
+                RequestOutcome.parser(),
+                RESPONSE_MILLIS_MAX);
     }
 
     private <T> CompletionStage<T> send(

@@ -79,7 +79,11 @@ final class Reconfiguration {
     private CompletionStage<Boolean> proceed(Settled now, GroupConfiguration configuration) {
         Optional<Step> step =
                 ReconfigurationPlan.next(
-                        now.members(), configuration, caughtUp(now.members()), cluster.self());
+                        now.members(),
+                        configuration,
+                        caughtUp(now.members()),
+                        health.successors(),
+                        cluster.self());
         if (step.isPresent()) {
             return take(step.get()).thenApply(done -> false);
         }

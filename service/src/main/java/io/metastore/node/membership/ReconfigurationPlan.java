@@ -38,10 +38,15 @@ final class ReconfigurationPlan {
      * @param members the member list, as the leader has applied it
      * @param group the committed Raft configuration
      * @param caughtUp members that respond and have nearly the whole log
+     * @param successors members of the list that may take over from the leader, the best one first
      * @param self the leader
      */
     static Optional<Step> next(
-            List<Member> members, GroupConfiguration group, Set<Long> caughtUp, long self) {
+            List<Member> members,
+            GroupConfiguration group,
+            Set<Long> caughtUp,
+            List<Long> successors,
+            long self) {
         Map<Long, Member> wanted = new TreeMap<>();
         members.forEach(member -> wanted.put(member.getID(), member));
         List<Step> steps = new ArrayList<>();
@@ -58,7 +63,10 @@ final class ReconfigurationPlan {
                 .forEach(id -> steps.add(new Step(Action.REMOVE_VOTER, id)));
         addAdditions(wanted, group, caughtUp, steps);
         if (group.voters().contains(self) && !wanted.containsKey(self)) {
-            steps.add(new Step(Action.HAND_OVER, successor(wanted, group, caughtUp)));
+            successors.stream()
+                    .filter(group.voters()::contains)
+                    .findFirst()
+                    .ifPresent(id -> steps.add(new Step(Action.HAND_OVER, id)));
         }
         return steps.stream().findFirst();
     }
@@ -81,13 +89,6 @@ final class ReconfigurationPlan {
     /** Whether a voter remains after all removals. */
     private static boolean keepsVoters(Set<Long> wanted, GroupConfiguration group) {
         return group.voters().stream().anyMatch(wanted::contains);
-    }
-
-    /** A voter that stays, preferably one that has caught up. */
-    private static long successor(
-            Map<Long, Member> wanted, GroupConfiguration group, Set<Long> caughtUp) {
-        List<Long> staying = sorted(group.voters()).stream().filter(wanted::containsKey).toList();
-        return staying.stream().filter(caughtUp::contains).findFirst().orElse(staying.get(0));
     }
 
     private static List<Long> sorted(Set<Long> ids) {

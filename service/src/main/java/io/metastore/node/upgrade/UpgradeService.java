@@ -80,7 +80,7 @@ public final class UpgradeService {
     }
 
     private VersionResponse versionWithSnapshots() {
-        var response = version().toBuilder();
+        var response = version().toBuilder().setLeaderPriority(cluster.leaderPriority());
         for (SnapshotTransfer transfer : consensus.transfers()) {
             response.addSnapshotsBuilder()
                     .setMemberId(transfer.memberId())

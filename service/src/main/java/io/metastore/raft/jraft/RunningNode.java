@@ -238,6 +238,7 @@ final class RunningNode implements AutoCloseable {
                     "cannot open log and snapshot in " + options.getLogUri(), driver.failure());
         }
         opened = true;
+        LearnerTimer.start(node);
         if (forceNewCluster) {
             forceNewCluster();
         }

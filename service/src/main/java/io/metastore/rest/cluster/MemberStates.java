@@ -6,6 +6,7 @@ import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.node.Node;
 import io.metastore.node.maintenance.MaintenanceService;
+import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MemberReport;
 import io.metastore.node.membership.MembershipController;
 import io.metastore.node.upgrade.UpgradeService;
@@ -34,7 +35,9 @@ public final class MemberStates {
             long dataBytesInUse,
             long roundTripMicros,
             Program program,
-            @Schema(description = "The level that it has applied.") int level) {}
+            @Schema(description = "The level that it has applied.") int level,
+            @Schema(description = "The voter with the highest one should lead.")
+                    int leaderPriority) {}
 
     @Schema(description = "A build of MetaStore. At level 0, version and commit are empty.")
     public record Program(String version, String commit, int highestLevel) {
@@ -48,11 +51,13 @@ public final class MemberStates {
     private final MaintenanceService maintenance;
     private final MembershipController membership;
     private final UpgradeService upgrades;
+    private final ClusterView cluster;
 
     MemberStates(Node node) {
         maintenance = node.services().maintenance();
         membership = node.membership();
         upgrades = node.services().upgrades();
+        cluster = node.cluster();
     }
 
     Stream<MemberWithState> of(List<Member> members) {
@@ -77,7 +82,8 @@ public final class MemberStates {
                 report.dataBytesInUse(),
                 TimeUnit.NANOSECONDS.toMicros(report.roundTripNanos()),
                 Program.of(report.ownVersion()),
-                report.ownVersion().getLevel());
+                report.ownVersion().getLevel(),
+                report.leaderPriority());
     }
 
     /** The highest figure among the versions of this member and of those that respond. */
@@ -96,7 +102,8 @@ public final class MemberStates {
                 Math.max(0, status.getRaftIndex() - status.getRaftAppliedIndex()),
                 status.getDbSize(),
                 status.getDbSizeInUse(),
-                0);
+                0,
+                cluster.leaderPriority());
     }
 
     static String role(boolean learner, boolean leader) {

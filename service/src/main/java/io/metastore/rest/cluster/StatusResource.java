@@ -45,6 +45,8 @@ public final class StatusResource {
     public record OwnStatus(
             String id,
             String role,
+            @Schema(description = "False for a learner without --learner-serves-clients.")
+                    boolean servesClients,
             String version,
             long appliedIndex,
             long committedIndex,
@@ -97,6 +99,7 @@ public final class StatusResource {
         return new OwnStatus(
                 Ids.text(id),
                 MemberStates.role(own.getIsLearner(), own.getLeader() == id),
+                !node.cluster().isRestrictedLearner(),
                 own.getVersion(),
                 own.getRaftAppliedIndex(),
                 own.getRaftIndex(),

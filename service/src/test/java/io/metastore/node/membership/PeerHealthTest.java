@@ -47,7 +47,7 @@ final class PeerHealthTest {
         health.tick();
 
         // It has applied more than this member knows to be committed.
-        assertThat(health.report(2)).contains(new MemberReport("3.7.3", own, 0, 70, 40, 0));
+        assertThat(health.report(2)).contains(new MemberReport("3.7.3", own, 0, 70, 40, 0, 1));
         assertThat(health.report(3)).isEmpty();
     }
 }

@@ -56,6 +56,7 @@ final class ReconfigurationPlanTest {
                         members(list),
                         new GroupConfiguration(ids(voters), ids(learners)),
                         ids(caughtUp),
+                        List.of(4L, 3L, 2L),
                         1);
 
         assertThat(step.map(s -> s.action() + " " + s.memberId()))
@@ -127,7 +128,11 @@ final class ReconfigurationPlanTest {
             everybody.addAll(learners);
             Optional<Step> step =
                     ReconfigurationPlan.next(
-                            list, new GroupConfiguration(voters, learners), everybody, leader);
+                            list,
+                            new GroupConfiguration(voters, learners),
+                            everybody,
+                            List.copyOf(wanted(false)),
+                            leader);
             step.ifPresent(s -> take(s, crash));
             assertThat(voters).as("seed %d", seed).isNotEmpty();
             assertThat(learners).as("seed %d", seed).doesNotContainAnyElementsOf(voters);

@@ -50,6 +50,28 @@ final class GroupChangesTest {
         }
     }
 
+    @Test
+    void a_learner_notices_the_loss_of_its_leader_also_after_a_restart() {
+        List<Peer> peers = TestGroup.peers(2);
+        try (var one = member(TestMember.config(peers.get(0), peers.subList(0, 1), peers, at(1)));
+                var two = member(TestMember.config(peers.get(1), List.of(), peers, at(2)))) {
+            one.start();
+            two.start();
+            Eventually.until("a leader", one::leads);
+            change(one, GroupChange.Kind.ADD_LEARNER, 2);
+            one.commit("a");
+            Eventually.until("the learner has it", () -> two.machine().entries().contains("a"));
+            two.close();
+            two.restart();
+            Eventually.until("it follows", () -> two.consensus().status().leaderId() == 1);
+
+            one.close();
+
+            Eventually.until("it has no leader", () -> two.consensus().status().leaderId() == 0);
+            assertThat(two.consensus().status().term()).isEqualTo(1);
+        }
+    }
+
     /** A busy member may miss its turn. Then the leader goes on, and is asked again. */
     private static boolean takesOver(TestMember next, TestMember leader) {
         if (leader.leads()) {

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Replaces a member while clients work. The new member joins as a voter, or as a learner that is
  * promoted, before or after the other one is removed. The removed member stops on its own, and does
- * so again after a restart.
+ * so again after a restart. The read replica stays.
  */
 public final class Replacement implements Fault {
     private static final int AGAIN_ONE_IN = 3;
@@ -22,7 +22,11 @@ public final class Replacement implements Fault {
 
     @Override
     public void strike(Stage stage) {
-        Member old = stage.shuffled().get(0);
+        Member old =
+                stage.shuffled().stream()
+                        .filter(member -> !member.name().equals(ReadReplica.NAME))
+                        .findFirst()
+                        .orElseThrow();
         boolean removeFirst = stage.random().nextBoolean();
         boolean learner = stage.random().nextBoolean();
         stage.say(
@@ -44,7 +48,7 @@ public final class Replacement implements Fault {
     private void join(Stage stage, boolean learner) {
         List<Member> others = stage.members().now();
         String name = "joiner" + joined++;
-        Member joiner = launcher.prepareJoiner(name, others, stage.network());
+        Member joiner = launcher.prepareJoiner(name, others, stage.network(), ReadReplica.ROOM);
         MemberChanges changes = new MemberChanges(others);
         changes.add(joiner, learner);
         joiner.start();

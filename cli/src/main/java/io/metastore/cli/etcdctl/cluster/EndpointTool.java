@@ -39,6 +39,7 @@ import picocli.CommandLine.Option;
 /** The flags and the help of {@code metastore endpoint}, and what it shows beyond etcdctl. */
 public final class EndpointTool {
     private static final double NANOS_PER_MILLI = 1e6;
+    private static final int PRIORITY_DEFAULT = 1;
 
     /** The columns of the status before this one are those of etcdctl. */
     private static final int ERRORS = StatusLayout.LAYOUT.headings().indexOf("errors");
@@ -60,6 +61,13 @@ public final class EndpointTool {
         List<SnapshotProgress> snapshots() {
             return own.map(VersionResponse::getSnapshotsList).orElse(List.of());
         }
+
+        /** Etcd and older programs have none, and count as the default. */
+        int leaderPriority() {
+            return own.filter(VersionResponse::hasLeaderPriority)
+                    .map(VersionResponse::getLeaderPriority)
+                    .orElse(PRIORITY_DEFAULT);
+        }
     }
 
     private EndpointTool() {}
@@ -78,6 +86,7 @@ public final class EndpointTool {
                 "The version is that of etcd's interface. The last two columns are MetaStore's own"
                         + " version and the level of the cluster; see metastore upgrade --help.",
                 "While a member sends or receives a snapshot, a further column shows the progress.",
+                "If a member has a --leader-priority other than 1, a column shows the priorities.",
                 ""
             },
             footer = {"", "Example:", "  metastore endpoint status --cluster -w table"})
@@ -97,12 +106,19 @@ public final class EndpointTool {
 
     private static Layout<Status> statusLayout(List<String> usual, List<Status> all) {
         boolean transfers = all.stream().anyMatch(status -> !status.snapshots().isEmpty());
+        boolean priorities = all.stream().anyMatch(one -> one.leaderPriority() != PRIORITY_DEFAULT);
         List<String> headings = new ArrayList<>(usual);
+        if (priorities) {
+            headings.add("leader priority");
+        }
         if (transfers) {
             headings.add("snapshot transfer");
         }
         return new Layout<>(
-                headings, one -> cells(one, transfers), (one, lines) -> {}, EndpointTool::json);
+                headings,
+                one -> cells(one, priorities, transfers),
+                (one, lines) -> {},
+                EndpointTool::json);
     }
 
     @Command(
@@ -208,7 +224,7 @@ public final class EndpointTool {
         }
     }
 
-    private static List<String> cells(Status status, boolean transfers) {
+    private static List<String> cells(Status status, boolean priorities, boolean transfers) {
         StatusResponse response = status.report().response();
         List<String> cells =
                 new ArrayList<>(
@@ -219,6 +235,9 @@ public final class EndpointTool {
         cells.add(String.join("; ", response.getErrorsList()));
         cells.add(status.own().map(own -> own.getProgram().getVersion()).orElse(""));
         cells.add(status.own().map(own -> String.valueOf(own.getLevel())).orElse(""));
+        if (priorities) {
+            cells.add(String.valueOf(status.leaderPriority()));
+        }
         if (transfers) {
             cells.add(
                     String.join(
@@ -254,6 +273,9 @@ public final class EndpointTool {
         fields.put("commit", version.getProgram().getCommit());
         fields.put("highestLevel", version.getProgram().getHighestLevel());
         fields.put("level", version.getLevel());
+        if (version.hasLeaderPriority()) {
+            fields.put("leaderPriority", version.getLeaderPriority());
+        }
         if (version.getSnapshotsCount() > 0) {
             fields.put(
                     "snapshots",

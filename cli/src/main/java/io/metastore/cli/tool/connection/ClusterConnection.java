@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.ClusterGrpc.ClusterBlockingStub;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
+import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolFailure;
@@ -25,9 +26,9 @@ public final class ClusterConnection implements AutoCloseable {
     }
 
     /**
-     * Connects to one of the endpoints that respond and are no learners, or otherwise to the last
-     * that was tried. Each time, another one may be the first, so that the members share the work
-     * of many short commands.
+     * Connects to one of the endpoints that respond and serve all requests, or otherwise to the
+     * last that was tried. Each time, another one may be the first, so that the members share the
+     * work of many short commands.
      *
      * @throws ToolFailure if the last endpoint cannot be used
      */
@@ -47,9 +48,15 @@ public final class ClusterConnection implements AutoCloseable {
 
     private static boolean serves(Connection connection, ConnectionOptions options) {
         try {
-            return !options.limited(MaintenanceGrpc.newBlockingStub(connection.channel()))
-                    .status(StatusRequest.getDefaultInstance())
-                    .getIsLearner();
+            Channel channel = connection.channel();
+            var status =
+                    options.limited(MaintenanceGrpc.newBlockingStub(channel))
+                            .status(StatusRequest.getDefaultInstance());
+            // A learner rejects the second request unless it serves clients.
+            return !status.getIsLearner()
+                    || options.limited(ClusterGrpc.newBlockingStub(channel))
+                            .memberList(MemberListRequest.getDefaultInstance())
+                            .hasHeader();
         } catch (StatusRuntimeException e) {
             // Try the next one. Errors are reported only for the last.
             return false;
