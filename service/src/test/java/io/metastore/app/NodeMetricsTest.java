@@ -78,6 +78,9 @@ class NodeMetricsTest {
             metastore_build_info{commit="%s",version="%s"} 1
             metastore_cluster_level 0
             metastore_highest_level %d
+            metastore_leader_priority 1
+            metastore_leader_priority_transfer_failures_total 0
+            metastore_leader_priority_transfers_total 0
             metastore_leases 1
             metastore_member_corrupt 0
             metastore_member_recovering 1
