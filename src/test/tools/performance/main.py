@@ -103,7 +103,7 @@ def smoke(setup: Setup, report: Report) -> None:
     for product, parts in ("etcd", {"warm", "keepalives", "repeated"}), ("memory", plain), ("rocksdb", {"tls"}):
         speed.measure(setup, report, product, parts)
     # A new member must need a snapshot, although the log is short.
-    store = size.Store(50_000, 256, budget=2**29, heap=2**29, rounds=1, watchers=200, leases=100, lease_seconds=5,
+    store = size.Store(50_000, 256, budget=2**29, heap=2**29, rounds=1, watchers=200, leases=100, pods=400, lease_seconds=5,
                        flags=("--snapshot-count", "400"))
     for product, parts in ("rocksdb", {*size.PARTS, "upkeep"}), ("memory", {*size.MORE, "backup", "restart"}):
         size.measure(setup, report, product, parts, store)

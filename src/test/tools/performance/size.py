@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import load
+import pods
 from cluster import Cluster, Failure, Member, Setup, Timing, output
 from relay import Relay
 from report import Report, Row
@@ -28,6 +29,7 @@ MORE = {
     "watchers": "writes beside 10,000 watchers of other keys",
     "upkeep": "p99 beside hashes, compactions and defragmentations",
     "stream": "all keys in one streamed range",
+    "query": "`metastore find` with conditions among 100,000 pods, and p99 beside it",
     "leases": "100,000 leases are granted, renewed and expire",
 }
 UPKEEP = {"hash": "hashes", "compact": "compactions", "defrag": "defragmentations"}
@@ -54,6 +56,8 @@ ROWS = [
     Row("watchers", "Writes per second beside the watchers, relative to those without"),
     *(Row(f"beside-{key}", f"p99 beside {work}, relative to that without", rocksdb="≤ 2" if key == "defrag" else "")
       for key, work in UPKEEP.items()),
+    *(Row(f"{key}-{form}", f"{figure}, {form}", memory="≤ 2", rocksdb="≤ 2") for form in pods.FORMATS
+      for key, figure in [("query", "`metastore find` among the pods, s"), ("beside-query", "p99 beside it, relative to that without")]),
     Row("stream", "Streaming all keys, MB/s"),
     Row("stream-memory", "Growth of resident memory meanwhile, MB"),
     *(Row(f"{phase}-{key}", f"Leases, {phase}: {figure}") for phase in LEASE_PHASES
@@ -84,6 +88,7 @@ class Store:
     rounds: int
     watchers: int = 10_000
     leases: int = 100_000
+    pods: int = 100_000
     # Longer than it takes to grant all of them.
     lease_seconds: int = 60
     flags: tuple[str, ...] = ()
@@ -112,7 +117,7 @@ def measure(setup: Setup, report: Report, product: str, parts: set[str], store: 
             warm_up(cluster)
         peak = 0
         # A backup displaces the store from the system's cache, and after a restart the member is no longer warm.
-        for part in writes, compaction, watchers, upkeep, stream, leases, transfer, distant, backup, restart:
+        for part in writes, compaction, watchers, upkeep, stream, query, leases, transfer, distant, backup, restart:
             if part.__name__ in parts:
                 peak = max(peak, member.resident_bytes(peak=True))
                 with cluster.part(part.__name__):
@@ -208,16 +213,20 @@ def p99_alone(cluster: Cluster) -> float:
     return max(0.001, load.p99_beside(cluster, lambda: time.sleep(cluster.setup.timing.window)))
 
 
+def p99_beside_repeated(cluster: Cluster, work: Callable[[], object]) -> float:
+    def again_and_again() -> None:
+        left = cluster.setup.timing.short
+        while left > 0:
+            left -= timed(work)
+    return load.p99_beside(cluster, again_and_again)
+
+
 def upkeep(cluster: Cluster, _: Store) -> None:
     alone = p99_alone(cluster)
     works: dict[str, Callable[[], object]] = {
         "hash": lambda: cluster.etcdctl("endpoint", "hashkv"), "compact": cluster.compact, "defrag": lambda: cluster.etcdctl("defrag")}
     for key, work in works.items():
-        def again_and_again(work: Callable[[], object] = work) -> None:
-            left = cluster.setup.timing.short
-            while left > 0:
-                left -= timed(work)
-        cluster.add(f"beside-{key}", load.p99_beside(cluster, again_and_again) / alone)
+        cluster.add(f"beside-{key}", p99_beside_repeated(cluster, work) / alone)
 
 
 def backup_file(cluster: Cluster) -> Path:
@@ -264,6 +273,26 @@ def stream(cluster: Cluster, store: Store) -> None:
         raise Failure(ended.stderr[-500:])
     cluster.add("stream", store.bytes / 1e6 / (time.monotonic() - begun))
     cluster.add("stream-memory", (max(resident) - resident[0]) / 1e6)
+
+
+def query(cluster: Cluster, store: Store) -> None:
+    if cluster.product == "etcd":
+        return
+    address = cluster.members[0].client
+    for form, encode in pods.FORMATS.items():
+        pods.store(address, f"/{form}/pods/", store.pods, encode)
+    cluster.settle(LONG_PATIENCE)
+    alone = p99_alone(cluster)
+    for form in pods.FORMATS:
+        def find(form: str = form) -> None:
+            found = output([cluster.setup.server, "find", "--endpoints", address, "--prefix", f"/{form}/pods/", "-l", "app=web",
+                            "--where", "spec.nodeName=n7", "--select", "status.phase"]).count("\tRunning\n")
+            if found != pods.wanted(store.pods):
+                raise Failure(f"the search has found {found} of {pods.wanted(store.pods)} pods")
+
+        # The first one counts, because people search rarely.
+        cluster.add(f"query-{form}", timed(find))
+        cluster.add(f"beside-query-{form}", p99_beside_repeated(cluster, find) / alone)
 
 
 def leases(cluster: Cluster, store: Store) -> None:

@@ -329,11 +329,14 @@ paths:
   /api/v1/find:
     get:
       operationId: findText
-      summary: Searches keys and values for a text, step by step.
+      summary: Searches keys and values for a text, and values for fields, step by step.
       parameters:
         - { name: text, in: query, schema: { type: string }, example: limit }
         - { name: text64, in: query, schema: { type: string } }
         - { name: in, in: query, schema: { enum: [both, key, value] } }
+        - { name: selector, in: query, description: "Conditions on labels, such as `app=web,!canary`.", schema: { type: string } }
+        - { name: where, in: query, description: "Conditions on fields, such as `spec.nodeName=n7`.", schema: { type: string } }
+        - { name: select, in: query, description: "Fields to return, such as `status.phase`.", schema: { type: string } }
         - { $ref: "#/components/parameters/Prefix" }
         - { $ref: "#/components/parameters/Prefix64" }
         - { $ref: "#/components/parameters/Continue" }

@@ -205,6 +205,7 @@ final class ArchitectureTest {
                             "io.metastore.migration..",
                             "io.metastore.events..",
                             "io.metastore.kubernetes..",
+                            "io.metastore.query..",
                             "io.metastore.log..",
                             "io.metastore.tls..",
                             "io.metastore.datadir..")

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * How the fields of messages appear in JSON. The protobuf of Kubernetes contains zeros of fields
@@ -33,6 +34,9 @@ final class FieldRules {
 
     /** For each message, the names in JSON of the fields that are null if they are missing. */
     private static final Map<String, List<String>> NULLS = new HashMap<>();
+
+    /** Building a name takes longer than skipping its field in a search. */
+    private static final Map<FieldDescriptor, String> NAMES = new ConcurrentHashMap<>();
 
     static {
         load();
@@ -96,6 +100,11 @@ final class FieldRules {
     }
 
     private static String name(FieldDescriptor field) {
-        return Schema.endOf(field.getContainingType().getFullName()) + "." + field.getName();
+        return NAMES.computeIfAbsent(
+                field,
+                each ->
+                        Schema.endOf(each.getContainingType().getFullName())
+                                + "."
+                                + each.getName());
     }
 }

@@ -3,12 +3,13 @@ package io.metastore.kubernetes;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.metastore.kubernetes.KubernetesValue.Form;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Translates values of Kubernetes. Loads the descriptors at the first one. Any thread. */
@@ -20,34 +21,69 @@ public final class KubernetesValues {
 
     /** Returns the value in a readable form, or null if it is not one that needs translation. */
     public static @Nullable KubernetesValue decode(ByteString value) {
-        if (value.startsWith(ENCRYPTED)) {
+        if (isEncrypted(value)) {
             return new KubernetesValue(Form.ENCRYPTED, "null");
         }
         if (!value.startsWith(ENVELOPE)) {
             return null;
         }
         try {
-            return open(value.substring(ENVELOPE.size()));
-        } catch (InvalidProtocolBufferException e) {
+            Envelope envelope = open(value);
+            ObjectNode json = envelope.head();
+            if (envelope.type() == null) {
+                json.set("fields", UnknownFields.toJson(UnknownFieldSet.parseFrom(envelope.raw())));
+                return new KubernetesValue(Form.UNKNOWN_KIND, json.toString());
+            }
+            ObjectJson.addFields(json, DynamicMessage.parseFrom(envelope.type(), envelope.raw()));
+            return new KubernetesValue(Form.OBJECT, json.toString());
+        } catch (IOException e) {
             return null;
         }
     }
 
-    private static KubernetesValue open(ByteString envelope) throws InvalidProtocolBufferException {
-        Message unknown = DynamicMessage.parseFrom(Schema.envelope(), envelope);
+    /**
+     * Returns an object with at least the wanted fields, or null if the value is not the protobuf
+     * of a known kind.
+     */
+    public static @Nullable ObjectNode decodePart(ByteString value, FieldTree wanted) {
+        if (!value.startsWith(ENVELOPE)) {
+            return null;
+        }
+        try {
+            Envelope envelope = open(value);
+            if (envelope.type() == null) {
+                return null;
+            }
+            ObjectNode json = envelope.head();
+            ObjectJson.addFields(json, MessagePart.parse(envelope.type(), envelope.raw(), wanted));
+            return json;
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** Whether Kubernetes has encrypted the value. */
+    public static boolean isEncrypted(ByteString value) {
+        return value.startsWith(ENCRYPTED);
+    }
+
+    /**
+     * @param head the kind and its version
+     * @param type null if the kind is unknown
+     */
+    private record Envelope(ObjectNode head, @Nullable Descriptor type, ByteString raw) {}
+
+    private static Envelope open(ByteString value) throws IOException {
+        CodedInputStream in = value.substring(ENVELOPE.size()).newCodedInput();
+        in.enableAliasing(true);
+        Message unknown = DynamicMessage.parseFrom(Schema.envelope(), in);
         Message type = (Message) field(unknown, "typeMeta");
         String apiVersion = (String) field(type, "apiVersion");
         String kind = (String) field(type, "kind");
-        ByteString raw = (ByteString) field(unknown, "raw");
-        Descriptor descriptor = Schema.find(apiVersion, kind);
-        ObjectNode json = JsonNodeFactory.instance.objectNode();
-        json.put("kind", kind).put("apiVersion", apiVersion);
-        if (descriptor == null) {
-            json.set("fields", UnknownFields.toJson(UnknownFieldSet.parseFrom(raw)));
-            return new KubernetesValue(Form.UNKNOWN_KIND, json.toString());
-        }
-        ObjectJson.addFields(json, DynamicMessage.parseFrom(descriptor, raw));
-        return new KubernetesValue(Form.OBJECT, json.toString());
+        ObjectNode head = JsonNodeFactory.instance.objectNode();
+        head.put("kind", kind).put("apiVersion", apiVersion);
+        return new Envelope(
+                head, Schema.find(apiVersion, kind), (ByteString) field(unknown, "raw"));
     }
 
     private static Object field(Message message, String name) {

@@ -47,7 +47,7 @@ final class ObjectJson {
         }
     }
 
-    private static boolean isInlined(FieldDescriptor field) {
+    static boolean isInlined(FieldDescriptor field) {
         return field.getJavaType() == JavaType.MESSAGE
                 && !field.isRepeated()
                 && INLINED.contains(field.getName());
@@ -94,6 +94,9 @@ final class ObjectJson {
         }
         if (value instanceof EnumValueDescriptor constant) {
             return nodes.textNode(constant.getName());
+        }
+        if (value instanceof Integer || value instanceof Long) {
+            return nodes.numberNode(((Number) value).longValue());
         }
         return value instanceof String text ? nodes.textNode(text) : nodes.pojoNode(value);
     }

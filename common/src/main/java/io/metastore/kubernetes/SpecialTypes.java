@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Message;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -15,6 +16,8 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Messages that are not objects in Kubernetes' JSON, but texts, numbers, lists or JSON. */
@@ -30,21 +33,30 @@ final class SpecialTypes {
 
     private static final List<String> UNITS_BELOW_A_SECOND = List.of("ns", "µs", "ms");
 
+    private static final Map<String, Function<Message, JsonNode>> TRANSLATIONS =
+            Map.of(
+                    "Time", message -> time(message, SECONDS),
+                    "MicroTime", message -> time(message, MICROSECONDS),
+                    "Duration",
+                            message -> NODES.textNode(duration((Long) field(message, "duration"))),
+                    "Quantity", message -> NODES.textNode((String) field(message, "string")),
+                    "IntOrString", SpecialTypes::intOrString,
+                    "FieldsV1", message -> json((ByteString) field(message, "Raw")),
+                    "RawExtension", message -> json((ByteString) field(message, "raw")),
+                    "ExtraValue", message -> ObjectJson.list((List<?>) field(message, "items")),
+                    "Verbs", message -> ObjectJson.list((List<?>) field(message, "items")));
+
     private SpecialTypes() {}
+
+    /** Whether {@link #toJson} translates messages of this type. */
+    static boolean isOne(Descriptor type) {
+        return TRANSLATIONS.containsKey(type.getName());
+    }
 
     /** Returns null for a message that is an object in JSON. */
     static @Nullable JsonNode toJson(Message message) {
-        return switch (message.getDescriptorForType().getName()) {
-            case "Time" -> time(message, SECONDS);
-            case "MicroTime" -> time(message, MICROSECONDS);
-            case "Duration" -> NODES.textNode(duration((Long) field(message, "duration")));
-            case "Quantity" -> NODES.textNode((String) field(message, "string"));
-            case "IntOrString" -> intOrString(message);
-            case "FieldsV1" -> json((ByteString) field(message, "Raw"));
-            case "RawExtension" -> json((ByteString) field(message, "raw"));
-            case "ExtraValue", "Verbs" -> ObjectJson.list((List<?>) field(message, "items"));
-            default -> null;
-        };
+        var translation = TRANSLATIONS.get(message.getDescriptorForType().getName());
+        return translation == null ? null : translation.apply(message);
     }
 
     /** No time at all is the zero time of Go, which Kubernetes shows as null. */

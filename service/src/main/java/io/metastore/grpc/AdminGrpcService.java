@@ -8,10 +8,13 @@ import io.metastore.api.admin.RevisionAtRequest;
 import io.metastore.api.admin.RevisionAtResponse;
 import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.api.admin.RevisionTimesResponse;
+import io.metastore.api.admin.SearchRequest;
+import io.metastore.api.admin.SearchResponse;
 import io.metastore.api.admin.UpgradeStatusRequest;
 import io.metastore.api.admin.UpgradeStatusResponse;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
+import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.upgrade.UpgradeRejectedException;
@@ -27,16 +30,24 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final Calls calls;
     private final UpgradeService upgrades;
     private final TimeService times;
+    private final BrowseService browse;
 
-    AdminGrpcService(Calls calls, UpgradeService upgrades, TimeService times) {
+    AdminGrpcService(
+            Calls calls, UpgradeService upgrades, TimeService times, BrowseService browse) {
         this.calls = calls;
         this.upgrades = upgrades;
         this.times = times;
+        this.browse = browse;
     }
 
     @Override
     public Uni<VersionResponse> version(VersionRequest request) {
         return calls.unary(request, upgrades::version);
+    }
+
+    @Override
+    public Uni<SearchResponse> search(SearchRequest request) {
+        return calls.unary(request, (search, caller) -> SearchCall.run(browse, search, caller));
     }
 
     @Override

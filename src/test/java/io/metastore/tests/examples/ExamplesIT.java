@@ -37,17 +37,18 @@ final class ExamplesIT {
 
     /** What each example prints, besides other things. */
     private static final Map<String, String> EXPECTED =
-            Map.of(
-                    "curl/keys.sh", "the second writer gets 412",
-                    "curl/batch.sh", "\"value\":\"42\"",
-                    "curl/lease.sh", "after the end of the lease: 404",
-                    "curl/lock.sh", "only one script is here at a time",
-                    "curl/watch.sh", "\"type\":\"delete\"",
-                    "curl/metrics.sh", "etcd_server_has_leader 1",
-                    "java/Keys.java", "counted 3",
-                    "java/Watch.java", "job 4",
-                    "benchmark.sh", "put",
-                    "three-members.sh", "from the first");
+            Map.ofEntries(
+                    Map.entry("curl/keys.sh", "the second writer gets 412"),
+                    Map.entry("curl/batch.sh", "\"value\":\"42\""),
+                    Map.entry("curl/index.sh", "only these: examples/index/by-state/waiting/b"),
+                    Map.entry("curl/lease.sh", "after the end of the lease: 404"),
+                    Map.entry("curl/lock.sh", "only one script is here at a time"),
+                    Map.entry("curl/watch.sh", "\"type\":\"delete\""),
+                    Map.entry("curl/metrics.sh", "etcd_server_has_leader 1"),
+                    Map.entry("java/Keys.java", "counted 3"),
+                    Map.entry("java/Watch.java", "job 4"),
+                    Map.entry("benchmark.sh", "put"),
+                    Map.entry("three-members.sh", "from the first"));
 
     private final Cluster cluster;
 

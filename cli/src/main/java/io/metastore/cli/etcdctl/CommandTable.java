@@ -5,6 +5,7 @@ import io.metastore.cli.etcdctl.auth.AuthCommands;
 import io.metastore.cli.etcdctl.auth.RoleCommands;
 import io.metastore.cli.etcdctl.auth.UserCommands;
 import io.metastore.cli.etcdctl.browse.EditCommand;
+import io.metastore.cli.etcdctl.browse.FindCommand;
 import io.metastore.cli.etcdctl.browse.FolderCommands;
 import io.metastore.cli.etcdctl.browse.HistoryCommand;
 import io.metastore.cli.etcdctl.browse.RevisionCommands;
@@ -111,7 +112,7 @@ final class CommandTable {
             case "ls" -> FolderCommands.ls();
             case "tree" -> FolderCommands.tree();
             case "du" -> SizeCommand.command();
-            case "find" -> FolderCommands.find();
+            case "find" -> FindCommand.command();
             case "history" -> HistoryCommand.command();
             case "diff" -> RevisionCommands.diff();
             case "restore-keys" -> RevisionCommands.restoreKeys();

@@ -81,7 +81,7 @@ public final class BrowseService {
                 });
     }
 
-    /** Searches for a text. A user can run one search at a time. */
+    /** Searches for a text or for fields. A user can run one search at a time. */
     public CompletionStage<Found> find(FindRequest request, Caller caller) {
         KeyRange range = KeyRange.ofPrefix(request.prefix());
         return searchers.run(

@@ -1,6 +1,7 @@
 package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.mvccpb.KeyValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,17 +9,29 @@ import org.jspecify.annotations.Nullable;
  * What one step of a search found.
  *
  * @param revision the revision that was searched
- * @param hits keys that contain the text in their name or value, in order, without their values
+ * @param hits in order
  * @param scanned how many keys this step looked at
+ * @param encrypted how many of them a query has skipped because Kubernetes has encrypted them
+ * @param unreadable how many it has skipped because their values have no fields
  * @param next where the next step begins, or null if this was the last
  * @param restricted whether the caller may read only some of the keys. Only these are searched
  */
 public record Found(
         long revision,
-        List<LevelEntry.Key> hits,
+        List<Hit> hits,
         long scanned,
+        long encrypted,
+        long unreadable,
         @Nullable ByteString next,
         boolean restricted) {
+    /**
+     * A key that was found.
+     *
+     * @param version without the value
+     * @param fields the selected fields as a JSON object; null if the query selects none
+     */
+    public record Hit(KeyValue version, int valueBytes, @Nullable String fields) {}
+
     /** Copies the list. */
     public Found {
         hits = List.copyOf(hits);

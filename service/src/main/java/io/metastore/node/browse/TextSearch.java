@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadTxn;
+import io.metastore.query.Query;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -20,10 +21,12 @@ final class TextSearch {
     private final FindRequest request;
     private final ReadableKeys keys;
     private final LongSupplier nanoTime;
-    private final List<LevelEntry.Key> hits = new ArrayList<>();
-    private final ByteSearch text;
+    private final List<Found.Hit> hits = new ArrayList<>();
+    private final @Nullable ByteSearch text;
     private final PageBudget budget;
     private long scanned;
+    private long encrypted;
+    private long unreadable;
 
     /**
      * @param nanoTime a monotonic clock
@@ -32,7 +35,7 @@ final class TextSearch {
         this.request = request;
         this.keys = keys;
         this.nanoTime = nanoTime;
-        this.text = new ByteSearch(request.text());
+        this.text = request.text().isEmpty() ? null : new ByteSearch(request.text());
         this.budget = new PageBudget(room);
     }
 
@@ -41,7 +44,8 @@ final class TextSearch {
         try (ReadableWalk walk = new ReadableWalk(txn, keys, revision, ROWS_MAX)) {
             walk.seek(request.from().toByteArray());
             ByteString next = search(walk);
-            return new Found(revision, hits, scanned, next, keys.restricted());
+            return new Found(
+                    revision, hits, scanned, encrypted, unreadable, next, keys.restricted());
         }
     }
 
@@ -54,17 +58,35 @@ final class TextSearch {
             }
             scanned++;
             if (matches(walk)) {
-                LevelEntry.Key hit = LevelEntry.Key.of(walk.version(), false);
-                budget.read(hit.valueBytes());
-                budget.show(hit.version());
-                hits.add(hit);
+                check(walk.version());
             }
         }
         return walk.stoppedAt();
     }
 
+    private void check(KeyValue version) {
+        budget.read(version.getValue().size());
+        if (request.query().isEmpty()) {
+            add(version, null);
+            return;
+        }
+        Query.Result result = request.query().apply(version.getValue());
+        switch (result.verdict()) {
+            case MATCHES -> add(version, result.fields());
+            case ENCRYPTED -> encrypted++;
+            case UNREADABLE -> unreadable++;
+            case DIFFERS -> {}
+        }
+    }
+
+    private void add(KeyValue version, @Nullable String fields) {
+        KeyValue shown = ShownVersion.of(version, false);
+        budget.show(shown.getSerializedSize() + (fields == null ? 0L : fields.length()));
+        hits.add(new Found.Hit(shown, version.getValue().size(), fields));
+    }
+
     private boolean matches(ReadableWalk walk) {
-        if (request.in() != FindRequest.Where.VALUE && contains(walk.key())) {
+        if (text == null || (request.in() != FindRequest.Where.VALUE && contains(walk.key()))) {
             return true;
         }
         if (request.in() == FindRequest.Where.KEY) {
@@ -76,6 +98,6 @@ final class TextSearch {
     }
 
     private boolean contains(ByteString searched) {
-        return text.indexOf(searched, 0) >= 0;
+        return text == null || text.indexOf(searched, 0) >= 0;
     }
 }

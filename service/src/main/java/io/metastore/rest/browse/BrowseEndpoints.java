@@ -10,17 +10,20 @@ import io.metastore.node.browse.Found;
 import io.metastore.node.browse.KeyHistory;
 import io.metastore.node.browse.KeyHistoryRequest;
 import io.metastore.node.browse.ReadPoint;
+import io.metastore.query.Query;
+import io.metastore.query.QueryException;
 import io.metastore.rest.exchange.Call;
-import io.metastore.rest.exchange.ContinueToken;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.BytesFormat;
 import io.metastore.rest.json.EntryJson;
+import io.metastore.rest.list.Position;
 import io.metastore.rest.problem.ProblemCode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 /** History, changes and searches. Event loop. */
@@ -114,38 +117,69 @@ public final class BrowseEndpoints {
     /** Searches names and values; a step may find nothing and still not be the last. */
     public CompletionStage<Reply> find(Call call) {
         Parameters parameters = call.parameters();
-        ByteString text = parameters.bytes("text");
-        if (text == null || text.isEmpty()) {
-            throw Parameters.invalid("text", "must be what to look for");
+        ByteString text = Objects.requireNonNullElse(parameters.bytes("text"), ByteString.EMPTY);
+        Query query = query(parameters);
+        if (text.isEmpty() && query.isEmpty()) {
+            throw Parameters.invalid("text", "must be what to look for, unless there is \"where\"");
         }
         String in = parameters.choice("in", List.of("both", "key", "value"));
+        String token = parameters.text("continue");
+        Position position =
+                token == null || token.isEmpty() ? Position.START : Position.parse(token);
+        long revision =
+                position.revision() != 0 ? position.revision() : parameters.number("revision", 0);
         FindRequest request =
                 new FindRequest(
                         prefix(parameters),
                         text,
                         Where.valueOf(in.toUpperCase(Locale.ROOT)),
-                        ContinueToken.parse(parameters.text("continue")),
+                        position.from(),
                         parameters.limit(),
-                        new ReadPoint(parameters.number("revision", 0), true));
-        return browse.find(request, call.caller()).thenApply(BrowseEndpoints::found);
+                        new ReadPoint(revision, true),
+                        query);
+        return browse.find(request, call.caller()).thenApply(found -> found(found, query));
     }
 
-    private static Reply found(Found found) {
-        return JsonReply.of(
+    private static Query query(Parameters parameters) {
+        try {
+            return Query.parse(
+                    Objects.requireNonNullElse(parameters.text("selector"), ""),
+                    Objects.requireNonNullElse(parameters.text("where"), ""),
+                    Objects.requireNonNullElse(parameters.text("select"), ""));
+        } catch (QueryException wrong) {
+            throw Parameters.invalid(wrong.part(), wrong.reason());
+        }
+    }
+
+    private static Reply found(Found found, Query query) {
+        // A search for a text alone goes on in the current state, so no compaction can end it.
+        long revision = query.isEmpty() ? 0 : found.revision();
+        return new JsonReply(
                 OK,
                 found.revision(),
+                found.hits().stream()
+                        .map(Found.Hit::fields)
+                        .filter(Objects::nonNull)
+                        .mapToLong(String::length)
+                        .sum(),
                 json -> {
                     json.writeStartObject();
                     new ChangeJson(EntryJson.METADATA).hits(json, found.hits());
                     json.writeNumberField("scanned", found.scanned());
+                    if (!query.isEmpty()) {
+                        json.writeNumberField("encrypted", found.encrypted());
+                        json.writeNumberField("unreadable", found.unreadable());
+                    }
                     if (found.restricted()) {
                         json.writeBooleanField("restricted", true);
                     }
                     if (found.next() != null) {
-                        json.writeStringField("continue", ContinueToken.text(found.next()));
+                        json.writeStringField(
+                                "continue", new Position(revision, found.next()).token());
                     }
                     json.writeEndObject();
-                });
+                },
+                Map.of());
     }
 
     private static ByteString prefix(Parameters parameters) {

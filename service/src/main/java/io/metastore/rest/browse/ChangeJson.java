@@ -3,8 +3,8 @@ package io.metastore.rest.browse;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.metastore.api.mvccpb.Event.EventType;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.node.browse.Found;
 import io.metastore.node.browse.KeyChange;
-import io.metastore.node.browse.LevelEntry;
 import io.metastore.rest.json.EntryJson;
 import io.metastore.text.Times;
 import java.io.IOException;
@@ -32,12 +32,16 @@ record ChangeJson(EntryJson entries) {
         json.writeEndArray();
     }
 
-    void hits(JsonGenerator json, List<LevelEntry.Key> hits) throws IOException {
+    void hits(JsonGenerator json, List<Found.Hit> hits) throws IOException {
         json.writeArrayFieldStart("items");
-        for (LevelEntry.Key hit : hits) {
+        for (Found.Hit hit : hits) {
             json.writeStartObject();
             entries.fields(json, hit.version());
             json.writeNumberField("valueBytes", hit.valueBytes());
+            if (hit.fields() != null) {
+                json.writeFieldName("fields");
+                json.writeRawValue(hit.fields());
+            }
             json.writeEndObject();
         }
         json.writeEndArray();

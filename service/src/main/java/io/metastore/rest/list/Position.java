@@ -6,15 +6,15 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 
 /**
- * Where a list continues. Clients get it as an opaque text.
+ * Where a list or a search continues. Clients get it as an opaque text.
  *
  * @param revision the revision of all pages; 0 to continue in the current state
  * @param from the first key that may follow; in a descending list, the key that they come before
  */
-record Position(long revision, ByteString from) {
-    static final Position START = new Position(0, ByteString.EMPTY);
+public record Position(long revision, ByteString from) {
+    public static final Position START = new Position(0, ByteString.EMPTY);
 
-    String token() {
+    public String token() {
         byte[] bytes =
                 ByteBuffer.allocate(Long.BYTES + from.size())
                         .putLong(revision)
@@ -28,7 +28,7 @@ record Position(long revision, ByteString from) {
         return new Position(0, from);
     }
 
-    static Position parse(String token) {
+    public static Position parse(String token) {
         try {
             ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(token));
             long revision = bytes.getLong();

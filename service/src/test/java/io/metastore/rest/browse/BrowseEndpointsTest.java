@@ -70,6 +70,29 @@ final class BrowseEndpointsTest {
     }
 
     @Test
+    void the_pages_of_a_query_are_at_one_revision() throws Exception {
+        REST.put("/kv/q/0", "text");
+        REST.put("/kv/q/1", "k8s:enc:x");
+        REST.put("/kv/q/a", "{\"on\": true, \"n\": 1}");
+        REST.put("/kv/q/b", "{\"on\": false, \"n\": 2}");
+        REST.put("/kv/q/c", "{\"on\": true, \"n\": 3}");
+        String query = "/api/v1/find?prefix=q/&where=on=true&select=n&limit=1";
+
+        JsonNode first = data(REST.get(query));
+        REST.put("/kv/q/c", "{\"on\": false}");
+        JsonNode second = data(REST.get(query + "&continue=" + first.get("continue").asText()));
+
+        assertThat(first.at("/items/0/fields/n").asInt()).isEqualTo(1);
+        assertThat(first.get("encrypted").asInt()).isOne();
+        assertThat(first.get("unreadable").asInt()).isOne();
+        assertThat(second.at("/items/0/fields/n").asInt()).isEqualTo(3);
+        assertThat(second.has("continue")).isFalse();
+        var wrong = REST.get("/api/v1/find?where=a..b");
+        assertThat(wrong.statusCode()).isEqualTo(400);
+        assertThat(wrong.body()).contains("needs the name of a field at character 3");
+    }
+
+    @Test
     void a_prefix_goes_back_to_an_earlier_revision() throws Exception {
         REST.put("/kv/r/a?ttl=600", "old");
         long revision = revision(REST.put("/kv/r/b", "deleted later"));

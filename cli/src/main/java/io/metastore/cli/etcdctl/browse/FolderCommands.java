@@ -7,13 +7,11 @@ import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
-import io.metastore.cli.etcdctl.kv.KeyPages;
-import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.output.LineAnswer;
 import java.util.List;
 import java.util.Map;
 
-/** Shows keys as folders, and finds keys by a part of their name. */
+/** Shows keys as folders. */
 public final class FolderCommands {
     private static final long DEPTH = 3;
 
@@ -37,18 +35,6 @@ public final class FolderCommands {
                         FolderCommands::showTree)
                 .with(Flag.integer("depth", DEPTH, "Number of levels."))
                 .examples("tree /registry/ --depth 2");
-    }
-
-    public static Command find() {
-        return Command.of(
-                        "find",
-                        "<text>",
-                        "Lists the keys that contain a text.",
-                        FolderCommands::search)
-                .with(
-                        Flag.text("prefix", "", "Only search keys with this prefix."),
-                        Flag.bool("values", "Search the values too."))
-                .examples("find nginx --prefix /registry/", "find 10.0.0.7 --values");
     }
 
     private static ByteString prefix(Invocation call) {
@@ -92,32 +78,5 @@ public final class FolderCommands {
                         level(call, prefix.concat(entry.name()), depth + 1);
                     }
                 });
-    }
-
-    private static int search(Invocation call) {
-        ByteString text =
-                Numbers.bytes(
-                        call.arguments()
-                                .words(count -> count == 1, "find needs the text to search for")
-                                .get(0));
-        boolean values = call.arguments().isOn("values");
-        KeyRange range = KeyRange.prefix(Numbers.bytes(call.arguments().text("prefix")));
-        KeyPages keys = new KeyPages(call.client(), range, 0, !values);
-        while (keys.hasNext()) {
-            KeyValue key = keys.next();
-            if (contains(key.getKey(), text) || contains(key.getValue(), text)) {
-                call.print(new LineAnswer("", key.getKey(), LineAnswer.fields(key)));
-            }
-        }
-        return ExitCodes.OK;
-    }
-
-    private static boolean contains(ByteString text, ByteString part) {
-        for (int i = 0; i + part.size() <= text.size(); i++) {
-            if (text.substring(i, i + part.size()).equals(part)) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -94,6 +94,14 @@ public final class GoJson {
         return unsigned ? (Object) Integer.toUnsignedLong((Integer) value) : value;
     }
 
+    /** A text that is JSON already. */
+    public record Raw(String json) {
+        @Override
+        public String toString() {
+            return json;
+        }
+    }
+
     /** A number that Java shows as negative if it is large. */
     public record Unsigned(long value) {
         @Override

@@ -3,6 +3,7 @@ package io.metastore.cli.etcdctl.output;
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.mvccpb.KeyValue;
+import java.util.List;
 
 /** Builds output line by line. Keys and values stay bytes. */
 public final class Lines {
@@ -58,6 +59,17 @@ public final class Lines {
     /** A key on its own line, after a text of this program. */
     public void key(String before, ByteString key) {
         line(ByteString.copyFromUtf8(before).concat(shown(key)));
+    }
+
+    /** A key and further columns in one line, with tabs between them. */
+    public void columns(ByteString key, List<String> others) {
+        ByteString last = shown(key);
+        for (String next : others) {
+            write(safe ? ByteString.copyFromUtf8(GoQuote.forTerminal(last, "")) : last);
+            bytes.write('\t');
+            last = ByteString.copyFromUtf8(next);
+        }
+        line(last);
     }
 
     /** A value, which keeps its lines and tabs. */

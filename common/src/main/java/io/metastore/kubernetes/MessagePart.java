@@ -1,0 +1,57 @@
+package io.metastore.kubernetes;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.ExtensionRegistryLite;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.WireFormat;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Parses some fields of a message and skips the others, which is many times faster. */
+final class MessagePart {
+    private MessagePart() {}
+
+    static Message parse(Descriptor type, ByteString message, FieldTree wanted) throws IOException {
+        DynamicMessage.Builder part = DynamicMessage.newBuilder(type);
+        CodedInputStream in = message.newCodedInput();
+        in.enableAliasing(true);
+        for (int start = 0; !in.isAtEnd(); start = in.getTotalBytesRead()) {
+            int tag = in.readTag();
+            FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+            FieldTree below = field == null ? null : wantedOf(field, wanted);
+            if (field != null && below != null && !below.isWhole() && hasParts(field, tag)) {
+                Message inner = parse(field.getMessageType(), in.readBytes(), below);
+                if (field.isRepeated()) {
+                    part.addRepeatedField(field, inner);
+                } else {
+                    part.setField(field, inner);
+                }
+            } else if (!in.skipField(tag)) {
+                throw new InvalidProtocolBufferException("a group ends that has not begun");
+            } else if (below != null) {
+                part.mergeFrom(
+                        message.substring(start, in.getTotalBytesRead()),
+                        ExtensionRegistryLite.getEmptyRegistry());
+            }
+        }
+        return part.buildPartial();
+    }
+
+    private static @Nullable FieldTree wantedOf(FieldDescriptor field, FieldTree wanted) {
+        return ObjectJson.isInlined(field) ? wanted : wanted.child(FieldRules.jsonName(field));
+    }
+
+    /** Whether the names of the field's own fields are those of its JSON. */
+    private static boolean hasParts(FieldDescriptor field, int tag) {
+        return field.getJavaType() == JavaType.MESSAGE
+                && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED
+                && !field.isMapField()
+                && !SpecialTypes.isOne(field.getMessageType());
+    }
+}

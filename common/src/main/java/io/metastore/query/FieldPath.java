@@ -1,0 +1,55 @@
+package io.metastore.query;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.util.List;
+
+/**
+ * The way to a field. At a list, a number chooses an element, and a name continues in all of them.
+ *
+ * @param text as the user wrote it
+ */
+record FieldPath(String text, List<String> names) {
+    private static final int INDEX_DIGITS_MAX = 9;
+
+    /** The names up to the first one that may choose an element, which needs the whole list. */
+    List<String> needed() {
+        return names.stream().takeWhile(name -> !isIndex(name)).toList();
+    }
+
+    /** The field, a list of what several elements have there, or the missing node. */
+    JsonNode in(JsonNode object) {
+        return from(object, 0);
+    }
+
+    private JsonNode from(JsonNode node, int step) {
+        if (step == names.size()) {
+            return node;
+        }
+        String name = names.get(step);
+        if (!node.isArray()) {
+            return from(node.path(name), step + 1);
+        }
+        if (isIndex(name)) {
+            return from(node.path(Integer.parseInt(name)), step + 1);
+        }
+        ArrayNode all = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode element : node) {
+            JsonNode found = from(element, step);
+            if (found instanceof ArrayNode list) {
+                all.addAll(list);
+            } else if (!found.isMissingNode() && !found.isNull()) {
+                all.add(found);
+            }
+        }
+        return all.isEmpty() ? MissingNode.getInstance() : all;
+    }
+
+    static boolean isIndex(String name) {
+        return !name.isEmpty()
+                && name.length() <= INDEX_DIGITS_MAX
+                && name.chars().allMatch(digit -> digit >= '0' && digit <= '9');
+    }
+}

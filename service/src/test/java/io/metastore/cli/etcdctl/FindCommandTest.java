@@ -1,0 +1,94 @@
+package io.metastore.cli.etcdctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.etcdserverpb.RangeResponse;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.grpc.SoloServer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Searches with conditions, on a real member and on a server that cannot search. */
+final class FindCommandTest {
+    private static final Map<String, String> VALUES =
+            new TreeMap<>(
+                    Map.of(
+                            "/p/a", pod("web", "n7", "\"Running\""),
+                            "/p/b", pod("web", "n8", "\"Running\""),
+                            "/p/c", pod("db", "n7", "\"Running\""),
+                            "/p/d", pod("web", "n7", "\"two\\nlines\""),
+                            "/p/e", "k8s:enc:aescbc:v1:",
+                            "/p/f", "text"));
+
+    private static String pod(String app, String node, String phase) {
+        return """
+        {"metadata": {"labels": {"app": "%s"}}, "spec": {"nodeName": "%s"}, "status": {"phase": %s}}\
+        """
+                .formatted(app, node, phase);
+    }
+
+    @Test
+    void a_member_checks_the_conditions() throws Exception {
+        try (var server = new SoloServer()) {
+            EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();
+            VALUES.forEach((key, value) -> assertThat(script.run("put", key, value)).isZero());
+
+            assertFinds(script);
+
+            assertThat(script.run("find", "-l", "app=web", "--rev=3")).isZero();
+            assertThat(script.out()).isEqualTo("/p/a\n/p/b\n");
+        }
+    }
+
+    @Test
+    void the_command_checks_them_for_etcd() {
+        try (var server = new CannedServer(new AdminGrpc.AdminImplBase() {})) {
+            RangeResponse.Builder keys = RangeResponse.newBuilder();
+            VALUES.forEach(
+                    (key, value) ->
+                            keys.addKvs(
+                                    KeyValue.newBuilder()
+                                            .setKey(ByteString.copyFromUtf8(key))
+                                            .setValue(ByteString.copyFromUtf8(value))));
+            server.reply("KV/Range", keys.build());
+
+            assertFinds(new EtcdctlRun(server.endpoint()).asMetastore());
+        }
+    }
+
+    private static void assertFinds(EtcdctlRun script) {
+        assertThat(find(script, "--select=status.phase,other")).isZero();
+        assertThat(script.out())
+                .isEqualTo("/p/a\tRunning\t<none>\n/p/d\t\"two\\nlines\"\t<none>\n");
+        assertThat(script.err())
+                .contains("skipped 1 value that Kubernetes has encrypted")
+                .contains("skipped 1 value in neither JSON");
+        assertThat(find(script, "/a", "--select=status", "-wjson")).isZero();
+        assertThat(script.out())
+                .hasLineCount(1)
+                .endsWith("\"fields\":{\"status\":{\"phase\":\"Running\"}}}\n");
+        assertThat(find(script, "--select=status.phase", "-wtable")).isZero();
+        assertThat(script.out()).contains("STATUS.PHASE").contains("│ /p/a │ Running ");
+        assertThat(script.run("find", "--where=a..b")).isOne();
+        assertThat(script.err()).contains("--where needs the name of a field at character 3");
+        assertThat(script.run("find")).isNotZero();
+    }
+
+    private static int find(EtcdctlRun script, String... more) {
+        List<String> words =
+                new ArrayList<>(
+                        List.of(
+                                "find",
+                                "--prefix=/p/",
+                                "-l",
+                                "app=web",
+                                "--where=spec.nodeName=n7"));
+        words.addAll(List.of(more));
+        return script.run(words.toArray(String[]::new));
+    }
+}
