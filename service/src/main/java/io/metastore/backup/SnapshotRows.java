@@ -82,7 +82,7 @@ final class SnapshotRows implements BoltSource {
         rows.bucket(Buckets.text(Buckets.KEY));
         try (Cursor cursor = snapshot.scan(Keyspace.HISTORY, NONE, null, Direction.FORWARD)) {
             for (long row = 1; cursor.next(); row++) {
-                rows.row(cursor.key(), cursor.value());
+                rows.row(cursor.key(), cursor.borrowValue());
                 if (row % ROWS_BETWEEN_CHECKS == 0 && Thread.currentThread().isInterrupted()) {
                     throw new InterruptedIOException("the backup was given up");
                 }

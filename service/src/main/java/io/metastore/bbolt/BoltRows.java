@@ -1,6 +1,7 @@
 package io.metastore.bbolt;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /** Receives the rows of a file in order. */
 public interface BoltRows {
@@ -17,5 +18,10 @@ public interface BoltRows {
      * @param key 1 to 32,768 bytes, greater than the previous key
      * @throws IllegalArgumentException if the key is invalid
      */
-    void row(byte[] key, byte[] value) throws IOException;
+    default void row(byte[] key, byte[] value) throws IOException {
+        row(key, ByteBuffer.wrap(value));
+    }
+
+    /** Adds a row with the remaining bytes of a buffer, which the caller may reuse afterwards. */
+    void row(byte[] key, ByteBuffer value) throws IOException;
 }

@@ -30,7 +30,7 @@ final class BucketsWriter implements BoltRows {
     }
 
     @Override
-    public void row(byte[] key, byte[] value) throws IOException {
+    public void row(byte[] key, ByteBuffer value) throws IOException {
         if (bucket == null) {
             throw new IllegalStateException("a row before the first bucket");
         }
@@ -51,7 +51,7 @@ final class BucketsWriter implements BoltRows {
                             .order(ByteOrder.LITTLE_ENDIAN)
                             .putLong(bucket.end())
                             .array();
-            root.add(name, header, BoltFormat.IS_BUCKET);
+            root.add(name, ByteBuffer.wrap(header), BoltFormat.IS_BUCKET);
             bucket = null;
         }
     }

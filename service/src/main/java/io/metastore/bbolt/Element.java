@@ -6,18 +6,18 @@ package io.metastore.bbolt;
  */
 final class Element {
     final byte[] key;
-    final byte[] value;
+    final int valueBytes;
     final int flags;
     final long child;
 
-    Element(byte[] key, byte[] value, int flags, long child) {
+    Element(byte[] key, int valueBytes, int flags, long child) {
         this.key = key;
-        this.value = value;
+        this.valueBytes = valueBytes;
         this.flags = flags;
         this.child = child;
     }
 
     int bytes() {
-        return key.length + value.length;
+        return key.length + valueBytes;
     }
 }

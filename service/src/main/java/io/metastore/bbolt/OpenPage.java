@@ -10,6 +10,9 @@ final class OpenPage {
     private final List<Element> elements = new ArrayList<>();
     private long bytes = BoltFormat.PAGE_HEADER_BYTES;
 
+    /** The keys and values. It is reused, because a large backup would be all garbage otherwise. */
+    private ByteBuffer content = ByteBuffer.allocate(0);
+
     OpenPage(int kind) {
         this.kind = kind;
     }
@@ -23,21 +26,26 @@ final class OpenPage {
         return bytes;
     }
 
-    long bytesWith(byte[] key, byte[] value) {
-        return bytes + BoltFormat.ELEMENT_BYTES + key.length + value.length;
+    long bytesWith(byte[] key, ByteBuffer value) {
+        return bytes + BoltFormat.ELEMENT_BYTES + key.length + value.remaining();
     }
 
     byte[] firstKey() {
         return elements.get(0).key;
     }
 
-    void add(Element element) {
-        elements.add(element);
-        bytes = bytesWith(element.key, element.value);
+    void add(byte[] key, ByteBuffer value, int flags, long child) {
+        elements.add(new Element(key, value.remaining(), flags, child));
+        bytes = bytesWith(key, value);
+        if (bytes > content.capacity()) {
+            content = ByteBuffer.allocate(Math.toIntExact(bytes + bytes / 4)).put(content.flip());
+        }
+        content.put(key).put(value);
     }
 
     void clear() {
         elements.clear();
+        content.clear();
         bytes = BoltFormat.PAGE_HEADER_BYTES;
     }
 
@@ -49,15 +57,13 @@ final class OpenPage {
         for (Element row : elements) {
             if (kind == BoltFormat.LEAF) {
                 target.putInt(row.flags).putInt(data - element);
-                target.putInt(row.key.length).putInt(row.value.length);
+                target.putInt(row.key.length).putInt(row.valueBytes);
             } else {
                 target.putInt(data - element).putInt(row.key.length).putLong(row.child);
             }
             element += BoltFormat.ELEMENT_BYTES;
             data += row.bytes();
         }
-        for (Element row : elements) {
-            target.put(row.key).put(row.value);
-        }
+        target.put(content.array(), 0, content.position());
     }
 }

@@ -1,6 +1,7 @@
 package io.metastore.bbolt;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -31,7 +32,7 @@ final class TreeWriter {
         levels.add(new OpenPage(BoltFormat.LEAF));
     }
 
-    void add(byte[] key, byte[] value, int flags) throws IOException {
+    void add(byte[] key, ByteBuffer value, int flags) throws IOException {
         if (key.length > BoltFormat.KEY_BYTES_MAX || Arrays.compareUnsigned(lastKey, key) >= 0) {
             throw new IllegalArgumentException(
                     "key of %d bytes, %s, after %s"
@@ -42,11 +43,11 @@ final class TreeWriter {
         if (leaf.count() > 0 && isFull(leaf, key, value)) {
             flush(0);
         }
-        leaf.add(new Element(key, value, flags, 0));
+        leaf.add(key, value, flags, 0);
     }
 
     /** A leaf continues on further pages while too much of those that it has would stay empty. */
-    private boolean isFull(OpenPage leaf, byte[] key, byte[] value) {
+    private boolean isFull(OpenPage leaf, byte[] key, ByteBuffer value) {
         long room = (leaf.bytes() + pageBytes - 1) / pageBytes * pageBytes;
         return leaf.bytesWith(key, value) > room && (room - leaf.bytes()) * EMPTY_FRACTION <= room;
     }
@@ -73,11 +74,11 @@ final class TreeWriter {
             levels.add(new OpenPage(BoltFormat.BRANCH));
         }
         OpenPage branch = levels.get(level);
-        byte[] none = {};
+        ByteBuffer none = ByteBuffer.allocate(0);
         if (branch.count() >= CHILDREN_MIN && branch.bytesWith(key, none) > pageBytes) {
             flush(level);
         }
-        branch.add(new Element(key, none, 0, child));
+        branch.add(key, none, 0, child);
     }
 
     private static String shown(byte[] key) {
