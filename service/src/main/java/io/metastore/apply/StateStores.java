@@ -22,7 +22,7 @@ public record StateStores(
         return of(engine, false);
     }
 
-    /** For an engine of which only the rows are kept. It shares values at any level. */
+    /** For the engine of a restore. It shares values at any level. */
     public static StateStores ofTemporary(Engine engine) {
         return of(engine, true);
     }

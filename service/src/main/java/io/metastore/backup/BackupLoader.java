@@ -17,7 +17,8 @@ import io.metastore.lease.LeaseStore;
 import io.metastore.lease.LeaseWriter;
 import io.metastore.mvcc.CompactionState;
 import io.metastore.mvcc.HistoryLoader;
-import io.metastore.mvcc.row.Records;
+import io.metastore.mvcc.row.KeyMetadata;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 
 /** Loads the rows of etcd's buckets into an engine, in batches of bounded size. */
@@ -107,19 +108,21 @@ final class BackupLoader {
             boolean more = true;
             while (more) {
                 try (WriteBatch batch = engine.begin()) {
-                    more = attachSome(latest, leases.write(batch));
+                    more = attachSome(loaded, latest, leases.write(batch));
                     batch.commit();
                 }
             }
         }
     }
 
-    private static boolean attachSome(Cursor latest, LeaseWriter writer) {
+    private static boolean attachSome(Snapshot loaded, Cursor latest, LeaseWriter writer) {
         for (int rows = 0; rows < BATCH_ROWS_MAX; rows++) {
             if (!latest.next()) {
                 return false;
             }
-            long lease = Records.parse(latest.value()).getLease();
+            // Large values are in the history, where each would cost a random read.
+            byte[] metadata = Objects.requireNonNull(loaded.getMetadata(latest.key()));
+            long lease = KeyMetadata.parse(metadata).lease();
             if (lease != 0 && writer.exists(lease)) {
                 writer.attach(lease, latest.key());
             }

@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 
 /**
@@ -157,9 +159,37 @@ public final class BackupReader implements StateSource {
      */
     @Override
     public void load(Engine engine, RestoreOptions options) {
-        if (!options.skipHashCheck()) {
-            verifyHash();
+        // The digest takes a sixth of the time, so another thread computes it meanwhile.
+        CompletableFuture<Void> verified =
+                options.skipHashCheck()
+                        ? CompletableFuture.completedFuture(null)
+                        : CompletableFuture.runAsync(
+                                this::verifyHash, work -> new Thread(work, "digest").start());
+        try {
+            loadRows(
+                    engine,
+                    options,
+                    (what, bytes, total) -> {
+                        if (verified.isCompletedExceptionally()) {
+                            await(verified);
+                        }
+                        progress.at(what, bytes, total);
+                    });
+        } finally {
+            // A wrong digest explains any other failure, and takes its place.
+            await(verified);
         }
+    }
+
+    private static void await(CompletableFuture<Void> verified) {
+        try {
+            verified.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    private void loadRows(Engine engine, RestoreOptions options, LoadProgress watcher) {
         BackupMeta meta = BackupMeta.of(database);
         if (!STORAGE_VERSIONS.contains(meta.storageVersion())) {
             throw new IllegalArgumentException(
@@ -167,7 +197,7 @@ public final class BackupReader implements StateSource {
                             .formatted(file, meta.storageVersion(), EtcdVersion.CLUSTER));
         }
         try {
-            new BackupLoader(engine, progress).load(database, meta.compaction());
+            new BackupLoader(engine, watcher).load(database, meta.compaction());
             RevisionBump.apply(engine, options.bumpRevision());
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new CorruptBackupException(file + ": " + e.getMessage(), e);

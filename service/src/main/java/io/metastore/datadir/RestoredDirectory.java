@@ -13,6 +13,8 @@ import io.metastore.engine.SnapshotFile;
 import io.metastore.engine.SnapshotFileFormat;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.rocksdb.RocksDbEngine;
+import io.metastore.level.Level;
+import io.metastore.level.LevelStore;
 import io.metastore.member.Identity;
 import io.metastore.member.MemberStore;
 import io.metastore.raft.Peer;
@@ -47,6 +49,9 @@ public final class RestoredDirectory {
      */
     static final String LOG_ELSEWHERE = "wal-dir";
 
+    /** The database has each large value once. The cluster still begins at level 0. */
+    private static final Level CHECKPOINT_LEVEL = Level.LARGE_STORES;
+
     private static final String ROOM = "backup";
     private static final byte[] AUTH_ENABLED =
             "auth/authEnabled".getBytes(StandardCharsets.US_ASCII);
@@ -55,17 +60,22 @@ public final class RestoredDirectory {
     private final Path directory;
     private final Path wal;
     private final Identity identity;
+    private final boolean checkpoint;
 
     /**
      * Prepares to create a directory.
      *
      * @param directory the data directory, missing or empty
      * @param wal the member's {@code --wal-dir}, missing or empty; null if it has none
+     * @param checkpoint whether the member gets the files of the database that has sorted the rows.
+     *     Otherwise, the rows are copied to a file that programs of every level read
      */
-    public RestoredDirectory(Path directory, @Nullable Path wal, NewMember member) {
+    public RestoredDirectory(
+            Path directory, @Nullable Path wal, NewMember member, boolean checkpoint) {
         this.directory = directory;
         this.wal = absolute(wal == null ? directory.resolve(MEMBER) : wal);
         this.identity = member.identity();
+        this.checkpoint = checkpoint;
     }
 
     /** Provides the backup. */
@@ -197,7 +207,7 @@ public final class RestoredDirectory {
         Path work = Files.createDirectory(PrivateFiles.createDirectory(fresh).resolve(WORK));
         RestoredState restored;
         // Use an engine on disk to sort the rows, because the backup may be larger than memory.
-        try (Engine engine = RocksDbEngine.openTemporary(work, MemberFiles.METADATA)) {
+        try (RocksDbEngine engine = RocksDbEngine.openTemporary(work, MemberFiles.METADATA)) {
             try (StateSource backup = source.open(fresh.resolve(ROOM))) {
                 backup.load(engine, options);
             }
@@ -206,7 +216,8 @@ public final class RestoredDirectory {
             RestoredLog.create(member, voters(), state -> write(engine, state));
             restored = RestoredState.of(engine);
         }
-        new ClusterFile(member).write(identity.owner());
+        int level = checkpoint ? CHECKPOINT_LEVEL.number() : 0;
+        new ClusterFile(member).write(identity.owner().toBuilder().setLayout(level).build());
         DirectoryTree.delete(work);
         Files.createDirectory(work);
         return restored;
@@ -218,13 +229,20 @@ public final class RestoredDirectory {
             if (disableAuth) {
                 batch.put(Keyspace.AUTH, AUTH_ENABLED, OFF);
             }
+            if (checkpoint) {
+                LevelStore.requireProgram(batch, CHECKPOINT_LEVEL);
+            }
             new MemberStore(engine).bootstrap(batch, identity.owner().getCluster());
             batch.applied(RestoredLog.INDEX, RestoredLog.TERM);
             batch.commit();
         }
     }
 
-    private static void write(Engine engine, Path state) {
+    private void write(RocksDbEngine engine, Path state) {
+        if (checkpoint) {
+            engine.snapshots().begin(state).run();
+            return;
+        }
         try (Snapshot snapshot = engine.snapshot()) {
             SnapshotFile.write(snapshot, state.resolve(SnapshotFileFormat.FILE));
         }

@@ -12,6 +12,9 @@ public final class LevelStore {
     /** Absent at level 0. */
     private static final byte[] KEY = "level".getBytes(StandardCharsets.US_ASCII);
 
+    /** See {@link #requireProgram}. Unlike the level, it may differ between members. */
+    private static final byte[] PROGRAM_KEY = "programLevel".getBytes(StandardCharsets.US_ASCII);
+
     private final Engine engine;
     private volatile int level;
     private IntConsumer listener = met -> {};
@@ -30,7 +33,15 @@ public final class LevelStore {
      */
     public void beforeEachLevel(IntConsumer listener) {
         this.listener = listener;
-        listener.accept(level);
+        listener.accept(Math.max(level, stored(PROGRAM_KEY)));
+    }
+
+    /**
+     * Records that the files of a state need a program of this level, although its cluster may be
+     * below it. The listener of every member that loads the state is told so.
+     */
+    public static void requireProgram(WriteBatch batch, Level needed) {
+        store(batch, PROGRAM_KEY, needed.number());
     }
 
     public int current() {
@@ -48,7 +59,7 @@ public final class LevelStore {
      */
     public void raise(WriteBatch batch, int to) {
         if (meet(to)) {
-            batch.put(Keyspace.META, KEY, ByteBuffer.allocate(Integer.BYTES).putInt(to).array());
+            store(batch, KEY, to);
         }
     }
 
@@ -58,8 +69,19 @@ public final class LevelStore {
      * @throws IllegalStateException if this program cannot run at that level
      */
     public void reload() {
-        byte[] row = engine.get(Keyspace.META, KEY);
-        meet(row == null ? 0 : ByteBuffer.wrap(row).getInt());
+        meet(stored(KEY));
+        if (stored(PROGRAM_KEY) > level) {
+            listener.accept(stored(PROGRAM_KEY));
+        }
+    }
+
+    private int stored(byte[] key) {
+        byte[] row = engine.get(Keyspace.META, key);
+        return row == null ? 0 : ByteBuffer.wrap(row).getInt();
+    }
+
+    private static void store(WriteBatch batch, byte[] key, int level) {
+        batch.put(Keyspace.META, key, ByteBuffer.allocate(Integer.BYTES).putInt(level).array());
     }
 
     private boolean meet(int met) {

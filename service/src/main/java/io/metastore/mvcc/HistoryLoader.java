@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Loads history rows into an empty engine and derives all other rows of this package from them.
  * Rows are committed in batches of bounded size, so the state is incomplete and must not be used
- * before {@link #end}. The engine may share values at any level, so only its rows, never its files,
- * may become the state of a member. Used by one thread.
+ * before {@link #end}. The engine may share values at any level, so its files need a program that
+ * can read such rows. Used by one thread.
  */
 public final class HistoryLoader implements AutoCloseable {
     private static final int BATCH_ROWS_MAX = 1_000;
-    private static final int BATCH_BYTES_MAX = 4 * 1024 * 1024;
+    private static final int BATCH_BYTES_MAX = 1024 * 1024;
 
     private final Engine engine;
     private @Nullable WriteBatch batch;

@@ -10,6 +10,7 @@ import io.metastore.alarm.AlarmStore;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.bbolt.BoltReader;
+import io.metastore.bbolt.BoltWriter;
 import io.metastore.disk.BackupDigest;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
@@ -192,6 +193,24 @@ final class BackupRoundTripTest {
         bytes[bytes.length / 2] ^= 1;
         Files.write(file, bytes);
 
+        assertThatThrownBy(() -> States.load(file))
+                .isInstanceOf(CorruptBackupException.class)
+                .hasMessageContaining(file + ": expected sha256");
+    }
+
+    @Test
+    void the_digest_is_blamed_for_a_page_that_cannot_be_read() throws IOException {
+        Path file = directory.resolve("file");
+        States.back(States.random(3), file);
+        byte[] bytes = Files.readAllBytes(file);
+        // The first page after the head of the file is the root of the alarms.
+        bytes[3 * BoltWriter.PAGE_BYTES] ^= 1;
+        Files.write(file, bytes);
+
+        try (BackupReader reader = BackupReader.open(file)) {
+            assertThatThrownBy(() -> reader.load(new MemoryEngine(), new RestoreOptions(true, 0)))
+                    .hasMessageContaining("has the number of page");
+        }
         assertThatThrownBy(() -> States.load(file))
                 .isInstanceOf(CorruptBackupException.class)
                 .hasMessageContaining(file + ": expected sha256");

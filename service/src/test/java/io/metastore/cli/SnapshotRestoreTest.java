@@ -65,6 +65,16 @@ class SnapshotRestoreTest {
     }
 
     @Test
+    void a_member_with_rocksdb_gets_a_sound_checkpoint() {
+        Path wal = directory.resolve("wal");
+        Path snapshot = ToolRun.etcdSnapshot("3.7", directory);
+        assertThat(restore(snapshot, "--storage=rocksdb", "--wal-dir=" + wal)).isZero();
+        assertThat(wal.resolve("snapshot/snapshot_1/state").toFile().list())
+                .containsExactlyInAnyOrder("checkpoint", "rocksdb");
+        assertThat(tool.run("check", wal.toString())).as(tool.out()).isZero();
+    }
+
+    @Test
     void the_printed_command_accepts_a_host_name() {
         Path snapshot = ToolRun.etcdSnapshot("3.7", directory);
         assertThat(restore(snapshot, "--name=a", "--initial-cluster=a=http://etcd_a:2380"))

@@ -1,20 +1,36 @@
 package io.metastore.datadir;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.metastore.auth.AuthState;
 import io.metastore.auth.AuthStore;
 import io.metastore.backup.BackupReader;
+import io.metastore.backup.BackupWriter;
 import io.metastore.backup.RestoreOptions;
+import io.metastore.engine.Engine;
+import io.metastore.engine.Snapshot;
 import io.metastore.engine.SnapshotFile;
+import io.metastore.engine.WriteBatch;
 import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.engine.rocksdb.RocksDbEngine;
+import io.metastore.lease.LeaseStore;
+import io.metastore.level.Level;
+import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.WriteTxn;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +42,8 @@ class RestoredDirectoryTest {
                     "a", List.of("http://127.0.0.1:1"),
                     "b", List.of("http://127.0.0.1:2"),
                     "c", List.of("http://127.0.0.1:3"));
+
+    private static final long LEASE = 7;
 
     @TempDir private Path directory;
     private Path backup;
@@ -44,8 +62,13 @@ class RestoredDirectoryTest {
     }
 
     private RestoredState restore(String name, boolean disableAuth) throws IOException {
+        return restore(name, disableAuth, false);
+    }
+
+    private RestoredState restore(String name, boolean disableAuth, boolean checkpoint)
+            throws IOException {
         var member = new NewMember(name, THREE, "token");
-        return new RestoredDirectory(directory.resolve(name), null, member)
+        return new RestoredDirectory(directory.resolve(name), null, member, checkpoint)
                 .create(room -> BackupReader.open(backup), RestoreOptions.DEFAULT, disableAuth);
     }
 
@@ -65,6 +88,77 @@ class RestoredDirectoryTest {
         var b = new ClusterFile(directory.resolve("b/member")).read().orElseThrow();
         assertThat(a.getCluster()).isEqualTo(b.getCluster());
         assertThat(a.getMemberId()).isNotEqualTo(b.getMemberId());
+    }
+
+    /** Members of one cluster may be restored for different engines. */
+    @Test
+    void a_checkpoint_has_the_rows_of_a_file_and_keeps_older_programs_out() throws IOException {
+        assertThat(restore("b", true, true)).isEqualTo(restore("a"));
+
+        assertThat(rows("b"))
+                .filteredOn(row -> !row.startsWith("META programLevel "))
+                .isEqualTo(rows("a"))
+                .hasSize(rows("b").size() - 1);
+        assertThat(List.of("a", "b"))
+                .map(name -> new ClusterFile(directory.resolve(name).resolve("member")))
+                .map(file -> new DirectoryLevel(file).current())
+                .containsExactly(0, Level.LARGE_STORES.number());
+    }
+
+    @Test
+    void a_checkpoint_has_large_values_once_and_their_leases() throws IOException {
+        int valueBytes = 4096;
+        int keys = 500;
+        backUpRandomValues(keys, valueBytes);
+
+        restore("a", true, true);
+
+        Path state = snapshot("a").resolve("state");
+        try (Engine engine =
+                RocksDbEngine.openTemporary(directory.resolve("engine"), MemberFiles.METADATA)) {
+            engine.restore(MemberFiles.SNAPSHOTS.open(state));
+            assertThat(engine.sizeBytes() / (double) (keys * valueBytes)).isBetween(1.0, 1.5);
+            assertThat(LeaseStore.attachedKeys(engine, LEASE)).hasSize(keys / 2);
+        }
+    }
+
+    /** Every second key has a lease. */
+    private void backUpRandomValues(int keys, int valueBytes) throws IOException {
+        var engine = new MemoryEngine();
+        var random = new Random(1);
+        try (WriteBatch batch = engine.begin()) {
+            new LeaseStore(engine).write(batch).restore(LEASE, 60, 60_000);
+            WriteTxn txn = new MvccStore(engine).write(batch);
+            byte[] value = new byte[valueBytes];
+            for (int key = 0; key < keys; key++) {
+                random.nextBytes(value);
+                txn.put(
+                        ByteString.copyFromUtf8("key" + key),
+                        ByteString.copyFrom(value),
+                        key % 2 * LEASE);
+            }
+            txn.end();
+            batch.commit();
+        }
+        try (Snapshot state = engine.snapshot();
+                OutputStream file = Files.newOutputStream(backup)) {
+            file.write(BackupWriter.of(state).writeDatabase(Channels.newChannel(file)));
+        }
+    }
+
+    private List<String> rows(String name) {
+        List<String> rows = new ArrayList<>();
+        MemberFiles.SNAPSHOTS
+                .open(snapshot(name).resolve("state"))
+                .forEach(
+                        (keyspace, key, value) ->
+                                rows.add(
+                                        "%s %s %s"
+                                                .formatted(
+                                                        keyspace,
+                                                        new String(key, ISO_8859_1),
+                                                        HexFormat.of().formatHex(value))));
+        return rows;
     }
 
     private AuthState auth(String name) throws IOException {

@@ -127,6 +127,10 @@ final class BackupIT {
             command.addAll(List.of("--name", member.name()));
             command.addAll(List.of("--initial-cluster", initialCluster));
             command.addAll(List.of("--initial-cluster-token", TOKEN));
+            // Each engine starts from either format, and one cluster may have both.
+            if (cluster.members().indexOf(member) < 2) {
+                command.add("--storage=rocksdb");
+            }
             command.addAll(List.of(flags));
             Tool.succeed(directory, command.toArray(String[]::new));
         }
