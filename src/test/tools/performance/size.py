@@ -5,6 +5,7 @@ import dataclasses
 import json
 import shutil
 import subprocess
+import tempfile
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -20,7 +21,7 @@ PARTS = {
     "fill": "only what every run has: the rate of filling, the size on disk, and memory",
     "writes": "rate and p99, in turn with an empty member",
     "compaction": "CPU time of a compaction after 5,000 writes",
-    "backup": "`etcdctl snapshot save` beside writes, and the restore",
+    "backup": "`snapshot save` of etcdctl and of MetaStore beside writes, and the restore",
     "restart": "the start after SIGKILL",
     "transfer": "a new member gets the data",
     "distant": "up to 800 MB of the same with a round trip of 40 ms, and with a break in the middle",
@@ -43,8 +44,10 @@ ROWS = [
     Row("transfer", "A new member gets the data, MB/s", rocksdb="≥ 150"),
     Row("distant", "A part of that transfer with a round trip of 40 ms, MB/s", rocksdb="≥ 20"),
     Row("resume", "Bytes sent for a part with a break in the middle, relative to those kept", rocksdb="≤ 1.1"),
-    Row("save", "`etcdctl snapshot save` beside 1,000 writes per second, MB/s", rocksdb="≥ 100"),
+    Row("save", "`etcdctl snapshot save` to another device beside 1,000 writes per second, MB/s", rocksdb="≥ 100"),
     Row("beside-save", "p99 of these writes, relative to that without a backup", rocksdb="≤ 2"),
+    Row("own-save", "`metastore snapshot save` to the member's disk beside the same writes, MB/s"),
+    Row("beside-own-save", "p99 of those writes, relative to that without a backup"),
     Row("restore", "Restoring the backup, MB/s", rocksdb="≥ 100"),
     Row("restart", "Ready after SIGKILL, s", rocksdb="≤ 10"),
     Row("full-rate", "Writes per second"),
@@ -75,8 +78,12 @@ COMPACTING = ("-compact", "5s")
 TIMING = Timing(warm_up=60, lead=8, window=15)
 # Before the break of a distant transfer, and again after it.
 DISTANT_BYTES_MAX = 400_000_000
-# A restore has the backup, its sorted rows and a snapshot with each value twice.
+# A restore for the memory engine has the backup, its sorted rows and a snapshot with each value twice.
 RESTORE_DISK_FACTOR = 4.5
+# etcdctl syncs its whole file at once. On the disk of the member, all writes would wait for that.
+OTHER_DEVICE = Path("/dev/shm")
+# That device is memory, of which the member and its cached files need the rest.
+OTHER_DEVICE_FACTOR = 2.5
 
 
 @dataclasses.dataclass(frozen=True)
@@ -234,11 +241,19 @@ def backup_file(cluster: Cluster) -> Path:
 
 
 def backup(cluster: Cluster, store: Store) -> None:
-    def save() -> None:
-        cluster.add("save", store.bytes / 1e6 / timed(lambda: cluster.etcdctl("snapshot", "save", backup_file(cluster))))
-
     alone = p99_alone(cluster)
-    cluster.add("beside-save", load.p99_beside(cluster, save) / alone)
+
+    def save(key: str, command: list[object]) -> None:
+        def work() -> None:
+            cluster.add(key, store.bytes / 1e6 / timed(lambda: output(command)))
+        cluster.add(f"beside-{key}", load.p99_beside(cluster, work) / alone)
+
+    if shutil.disk_usage(OTHER_DEVICE).free > OTHER_DEVICE_FACTOR * store.bytes:
+        with tempfile.TemporaryDirectory(dir=OTHER_DEVICE) as other:
+            save("save", cluster.etcdctl_command("snapshot", "save", f"{other}/backup.db"))
+    else:
+        cluster.report.say(f"{cluster.product:8}{OTHER_DEVICE} is too small for a backup by etcdctl")
+    save("own-save", [cluster.setup.server, "snapshot", "save", backup_file(cluster), "--endpoints", cluster.members[0].client])
 
 
 def restore(cluster: Cluster, store: Store) -> None:
@@ -255,7 +270,7 @@ def restore(cluster: Cluster, store: Store) -> None:
 
     program, flags = (cluster.setup.etcd / "etcdutl", []) if cluster.product == "etcd" else (
         cluster.setup.server, ["--storage", cluster.product])
-    if flags and shutil.disk_usage(cluster.directory).free + file.stat().st_size < RESTORE_DISK_FACTOR * store.bytes:
+    if cluster.product == "memory" and shutil.disk_usage(cluster.directory).free + file.stat().st_size < RESTORE_DISK_FACTOR * store.bytes:
         threading.Thread(target=make_room).start()
     try:
         seconds = timed(lambda: output([program, "snapshot", "restore", file, "--data-dir", target, *flags]))
