@@ -43,7 +43,8 @@ final class ClientRoutes {
         router.route("/metrics").order(order).handler(new MetricsHandler(registry::scrape));
 
         // Among Quarkus' own routes, each bound to its path.
-        http.mount(router); // /version, /health, /livez, /readyz, /v3, /v3beta
+        http.mount(router); // /version, /health, /livez, /readyz, /v3, /v3beta, /debug/vars
+        router.route("/debug/*").handler(rest.debug(config.values().flag("enable-pprof")));
         ConsoleRoutes.mount(router, config.console()); // /console, and / for browsers
         // Then Quarkus REST, at /api/v1, for the requests that rest.paths() hands over.
 

@@ -23,6 +23,7 @@ import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.http.HttpAccess;
 import io.metastore.http.HttpRoutes;
 import io.metastore.http.ReportedVersions;
+import io.metastore.http.VariablesHandler;
 import io.metastore.http.VersionHandler;
 import io.metastore.http.gateway.GatewayHandler;
 import io.metastore.http.gateway.GatewayLimits;
@@ -31,6 +32,7 @@ import io.metastore.http.health.HealthRoutes;
 import io.metastore.http.health.NodeChecks;
 import io.metastore.http.health.NodeProbe;
 import io.metastore.message.MessageWork;
+import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.MessageMemory;
@@ -176,7 +178,7 @@ final class HttpProducer {
 
     @Produces
     @Singleton
-    HttpRoutes routes(NodeConfig config, HealthRoutes health, GatewayHandler gateway) {
+    HttpRoutes routes(NodeConfig config, HealthRoutes health, GatewayHandler gateway, Node node) {
         ReportedVersions versions =
                 new ReportedVersions(EtcdVersion.RELEASE, EtcdVersion.CLUSTER, EtcdVersion.CLUSTER);
         return new HttpRoutes(
@@ -187,7 +189,8 @@ final class HttpProducer {
                 config.values().flag("enable-grpc-gateway")
                         ? Optional.of(gateway)
                         : Optional.empty(),
-                new VersionHandler(() -> versions));
+                new VersionHandler(() -> versions),
+                new VariablesHandler(() -> RaftVariables.of(node)));
     }
 
     /** Further client URLs pass through all that the platform does before its routes. */

@@ -2,6 +2,7 @@ package io.metastore.http;
 
 import io.metastore.http.gateway.GatewayHandler;
 import io.metastore.http.health.HealthRoutes;
+import io.metastore.http.response.PlainText;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -9,10 +10,17 @@ import java.util.Optional;
 
 /** The paths that etcd has, except {@code /metrics}. */
 public final class HttpRoutes {
+    private static final int NOT_FOUND = 404;
+
+    private static final String NO_GO_PROFILES =
+            "MetaStore runs on the JVM and has no Go profiles. With --enable-pprof, root gets"
+                    + " /debug/threads and /debug/jfr?seconds=30.\n";
+
     private final HttpAccess access;
     private final HealthRoutes health;
     private final Optional<GatewayHandler> gateway;
     private final VersionHandler version;
+    private final VariablesHandler variables;
 
     /**
      * @param gateway empty if the JSON gateway is disabled
@@ -21,11 +29,13 @@ public final class HttpRoutes {
             HttpAccess access,
             HealthRoutes health,
             Optional<GatewayHandler> gateway,
-            VersionHandler version) {
+            VersionHandler version,
+            VariablesHandler variables) {
         this.access = access;
         this.health = health;
         this.gateway = gateway;
         this.version = version;
+        this.variables = variables;
     }
 
     /** Each route is bound to its path, so gRPC calls never pass through one. */
@@ -35,11 +45,19 @@ public final class HttpRoutes {
             router.route(path).handler(guard);
         }
         router.route("/version").handler(version);
+        router.route("/debug/vars").handler(guard).handler(variables);
+        router.route("/debug/pprof*").handler(guard).handler(HttpRoutes::noGoProfiles);
         health.mount(router);
         gateway.ifPresent(
                 handler -> {
                     router.route("/v3/*").handler(handler);
                     router.route("/v3beta/*").handler(handler);
                 });
+    }
+
+    private static void noGoProfiles(RoutingContext routing) {
+        // With this header, Go's tool shows the text.
+        routing.response().putHeader("X-Go-Pprof", "1");
+        PlainText.answer(routing.request(), NOT_FOUND, NO_GO_PROFILES);
     }
 }

@@ -15,6 +15,7 @@ import io.metastore.rest.cluster.BackupReply;
 import io.metastore.rest.cluster.MaintenanceResource;
 import io.metastore.rest.cluster.MemberResource;
 import io.metastore.rest.cluster.StatusResource;
+import io.metastore.rest.debug.DebugEndpoints;
 import io.metastore.rest.events.EventEndpoints;
 import io.metastore.rest.events.EventLimits;
 import io.metastore.rest.key.KeyEndpoints;
@@ -87,6 +88,11 @@ public final class RestRoutes {
     /** Answers at the paths of the interface, and passes other requests on. */
     public RestHandler paths() {
         return handler(table(node, settings));
+    }
+
+    /** Answers at the paths for thread dumps and recordings, and passes other requests on. */
+    public RestHandler debug(boolean enabled) {
+        return handler(DebugEndpoints.table(enabled));
     }
 
     /** Answers every request that it gets. */

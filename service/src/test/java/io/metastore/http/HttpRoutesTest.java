@@ -11,6 +11,7 @@ import io.metastore.http.health.HealthRoutes;
 import io.metastore.http.health.NodeChecks;
 import io.metastore.message.MessageWork;
 import io.metastore.node.kv.AmpleMemory;
+import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -53,6 +54,29 @@ final class HttpRoutesTest {
                                 """
                                 {"etcdserver":"3.7.3","etcdcluster":"3.7.0","storage":"3.7.0"}
                                 """));
+    }
+
+    @Test
+    void variables_have_the_names_of_etcd_and_no_arguments() throws Exception {
+        var variables = JSON.readTree(http.get("/debug/vars").body());
+
+        assertThat(variables.fieldNames())
+                .toIterable()
+                .containsExactly("cmdline", "file_descriptor_limit", "memstats", "raft.status");
+        assertThat(variables.get("cmdline")).hasToString("[\"metastore\"]");
+        assertThat(variables.get("file_descriptor_limit").asLong()).isPositive();
+        assertThat(variables.at("/memstats/HeapAlloc").asLong()).isPositive();
+        assertThat(variables.get("raft.status")).hasToString("{\"term\":7}");
+        assertThat(http.post("/debug/vars", "").statusCode()).isEqualTo(405);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/debug/pprof", "/debug/pprof/", "/debug/pprof/profile?seconds=5"})
+    void the_profiles_of_go_point_to_ours(String path) throws Exception {
+        HttpResponse<String> response = http.get(path);
+
+        assertThat(response.statusCode()).isEqualTo(404);
+        assertThat(response.body()).contains("--enable-pprof", "/debug/threads", "/debug/jfr");
     }
 
     @Test
@@ -276,7 +300,8 @@ final class HttpRoutesTest {
                                         new GatewayLimits(1000),
                                         AmpleMemory::open,
                                         new MessageWork(AmpleMemory::open))),
-                        new VersionHandler(() -> new ReportedVersions("3.7.3", "3.7.0", "3.7.0")));
+                        new VersionHandler(() -> new ReportedVersions("3.7.3", "3.7.0", "3.7.0")),
+                        new VariablesHandler(() -> new JsonObject().put("term", 7)));
         var metrics = new MetricsHandler(() -> "figure{label=\"a\",} 1.0\n");
         return new HttpFixture(
                 router -> {

@@ -60,6 +60,7 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
                 new HttpFixture(
                         router -> {
                             router.route().handler(routes.paths());
+                            router.route("/debug/*").handler(routes.debug(true));
                             router.route("/api/v1/*").handler(UnitResources.serve(node, SETTINGS));
                             router.route().handler(routes.root());
                         });

@@ -11,6 +11,7 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,22 @@ final class MonitoringIT {
                 Await.until(wanted + " of " + member, MOVED_MAX, () -> hasMoved(member, wanted));
             }
         }
+    }
+
+    @Test
+    void the_variables_name_the_leader_and_its_followers() {
+        Await.until(
+                "the leader reports that it replicates to all members",
+                MOVED_MAX,
+                () -> {
+                    var variables = Http.json(new Http(cluster.leader()).get("/debug/vars").body());
+                    var raft = variables.get("raft.status");
+                    List<String> states = raft.get("progress").findValuesAsText("state");
+                    return raft.get("raftState").asText().equals("StateLeader")
+                            && raft.get("lead").equals(raft.get("id"))
+                            && Collections.frequency(states, "StateReplicate")
+                                    == cluster.members().size();
+                });
     }
 
     private static boolean hasMoved(Member member, String wanted) {

@@ -10,10 +10,12 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
 
 /** Commands that need HTTP, with a member whose endpoint serves only gRPC. */
@@ -28,7 +30,7 @@ final class SeparateHttpIT {
     SeparateHttpIT(Launcher launcher) {
         directory = launcher.newDirectory();
         http = launcher.freeUrl();
-        member = launcher.start("--listen-client-http-urls", http).member(0);
+        member = launcher.start("--listen-client-http-urls", http, "--enable-pprof").member(0);
     }
 
     private String endpoint() {
@@ -38,14 +40,22 @@ final class SeparateHttpIT {
     @Test
     void commands_find_the_address_for_http() throws IOException {
         Path file = directory.resolve("report.zip");
-        Tool diagnosis = Tool.succeed(directory, "diagnose", file.toString(), endpoint());
+        Tool diagnosis =
+                Tool.succeed(directory, "diagnose", file.toString(), "--profile=1s", endpoint());
 
-        assertThat(diagnosis.err()).isEmpty();
+        assertThat(diagnosis.err()).isEqualTo("recording for 1 s\n");
         String folder = member.clientUrl().replace("http://", "").replace(':', '_');
         try (var report = FileSystems.newFileSystem(file)) {
             assertThat(Files.readString(report.getPath(folder, "metrics.txt")))
                     .contains("etcd_server_has_leader 1");
             assertThat(Files.readString(report.getPath(folder, "settings.txt"))).contains(http);
+            assertThat(Files.readString(report.getPath(folder, "threads.txt")))
+                    .contains("at io.metastore.app.NodeApplication.run");
+            Path profile = directory.resolve("profile.jfr");
+            Files.copy(report.getPath(folder, "profile.jfr"), profile);
+            assertThat(RecordingFile.readAllEvents(profile)).isNotEmpty();
+            assertThat(Files.readString(profile, StandardCharsets.ISO_8859_1))
+                    .doesNotContain(http, "--enable-pprof");
         }
 
         try (var watch = RunningTool.start(directory, "watch", "k", "--since=0s", endpoint())) {

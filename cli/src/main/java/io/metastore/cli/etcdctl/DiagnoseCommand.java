@@ -10,11 +10,13 @@ import io.metastore.disk.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** Collects in one file what helps to find the cause of a problem. */
 final class DiagnoseCommand {
     private static final String LOG = "log";
+    private static final String PROFILE = "profile";
 
     private DiagnoseCommand() {}
 
@@ -28,8 +30,18 @@ final class DiagnoseCommand {
                         "Writes the status, versions, health, hashes, alarms, metrics and settings of all"
                                 + " members to a ZIP file. It contains no keys, values or passwords.",
                         call -> run(call, program))
-                .with(Flag.text(LOG, "", "Also include the end of this log file."))
-                .examples("diagnose", "diagnose problem.zip --log /var/log/metastore/m1.log");
+                .with(
+                        Flag.text(LOG, "", "Also include the end of this log file."),
+                        Flag.duration(
+                                PROFILE,
+                                "0s",
+                                "Also include a thread dump of each member, and a Flight Recorder"
+                                        + " recording of this length. Members need"
+                                        + " --enable-pprof."))
+                .examples(
+                        "diagnose",
+                        "diagnose problem.zip --log /var/log/metastore/m1.log",
+                        "diagnose --profile 30s");
     }
 
     private static int run(Invocation call, String program) {
@@ -37,11 +49,19 @@ final class DiagnoseCommand {
                 call.arguments().words(count -> count <= 1, "diagnose takes at most one file");
         Path file = Path.of(words.isEmpty() ? "metastore-diagnose.zip" : words.get(0));
         String log = call.arguments().text(LOG);
+        Duration profile = call.arguments().duration(PROFILE);
+        if (!profile.isZero() && profile.toSeconds() < 1) {
+            throw new CommandFailure(
+                    ExitCodes.BAD_ARGUMENTS, "--profile must be at least 1s, for example 30s");
+        }
         try (var report =
                 new DiagnoseReport(
                         Channels.newOutputStream(PrivateFiles.create(file)), call, program)) {
             report.cluster();
             report.members();
+            if (!profile.isZero()) {
+                report.profiles(profile.toSeconds());
+            }
             if (!log.isEmpty()) {
                 report.log(Path.of(log));
             }

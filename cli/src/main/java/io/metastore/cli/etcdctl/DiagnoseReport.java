@@ -10,12 +10,18 @@ import io.metastore.cli.tool.Reasons;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -25,6 +31,9 @@ import java.util.zip.ZipOutputStream;
  */
 final class DiagnoseReport implements AutoCloseable {
     private static final int LOG_BYTES_MAX = 10 << 20;
+
+    /** A busy member needs some seconds to start its first recording. */
+    private static final Duration RECORDER_START = Duration.ofSeconds(30);
 
     private static final List<String> COMMANDS =
             List.of(
@@ -78,12 +87,49 @@ final class DiagnoseReport implements AutoCloseable {
 
     void members() throws IOException {
         for (String endpoint : call.allEndpoints()) {
-            String directory = endpoint.replaceAll("^.*://", "").replaceAll("[^\\w.-]", "_");
             for (String page : PAGES) {
-                String name = directory + "/" + page.replaceAll("^.*/|\\?.*", "") + ".txt";
-                add(name, page(endpoint, page, name).getBytes(UTF_8));
+                addPage(endpoint, page);
             }
         }
+    }
+
+    /** All members record the same seconds, so that their recordings can be compared. */
+    void profiles(long seconds) throws IOException {
+        List<String> endpoints = call.allEndpoints();
+        for (String endpoint : endpoints) {
+            addPage(endpoint, "debug/threads");
+        }
+        call.terminal().note("recording for " + seconds + " s");
+        Duration making = Duration.ofSeconds(seconds).plus(RECORDER_START);
+        Map<String, Future<byte[]>> recordings = new LinkedHashMap<>();
+        for (String endpoint : endpoints) {
+            recordings.put(
+                    directory(endpoint) + "/profile.jfr",
+                    call.download(endpoint, "/debug/jfr?seconds=" + seconds, making));
+        }
+        for (var recording : recordings.entrySet()) {
+            try {
+                add(recording.getKey(), recording.getValue().get());
+            } catch (ExecutionException e) {
+                missing(
+                        recording.getKey(),
+                        e.getCause() instanceof IOException io
+                                ? Reasons.of(io)
+                                : String.valueOf(e.getCause()));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted");
+            }
+        }
+    }
+
+    private static String directory(String endpoint) {
+        return endpoint.replaceAll("^.*://", "").replaceAll("[^\\w.-]", "_");
+    }
+
+    private void addPage(String endpoint, String page) throws IOException {
+        String name = directory(endpoint) + "/" + page.replaceAll("^.*/|\\?.*", "") + ".txt";
+        add(name, page(endpoint, page, name).getBytes(UTF_8));
     }
 
     private String page(String endpoint, String page, String name) {

@@ -155,6 +155,18 @@ class MoreCommandsTest {
     }
 
     @Test
+    void a_diagnosis_names_the_recordings_that_it_lacks(@TempDir Path directory) {
+        String file = directory.resolve("report.zip").toString();
+
+        assertThat(script.run("diagnose", file, "--profile=1s")).isZero();
+        assertThat(script.err())
+                .contains("/threads.txt is incomplete: ", "/profile.jfr is incomplete: cannot");
+
+        assertThat(script.run("diagnose", file, "--profile=10ms")).isNotZero();
+        assertThat(script.err()).contains("--profile must be at least 1s");
+    }
+
+    @Test
     void a_diagnosis_works_without_a_member_that_accepts_the_password(@TempDir Path directory)
             throws Exception {
         Path file = directory.resolve("report.zip");

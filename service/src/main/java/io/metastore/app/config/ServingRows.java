@@ -91,7 +91,7 @@ final class ServingRows {
             listen-client-http-urls|urls||EFFECTIVE|URLs for HTTP only: JSON gateway, REST interface, console, health checks and metrics. The client URLs then serve only gRPC.
             listen-metrics-urls|urls||EFFECTIVE|Additional URLs that serve only /metrics and the health endpoints.
             metrics|choice basic/extensive|basic|EFFECTIVE|basic, or extensive to add a latency histogram for every gRPC method.
-            enable-pprof|bool|false|ACCEPTED|Go profiles do not exist on the JVM; use the JVM's tools.
+            enable-pprof|bool|false|EFFECTIVE|Serves thread dumps at /debug/threads and Flight Recorder recordings at /debug/jfr to the role root.
             # LOGGING
             log-level|choice debug/info/warn/error/dpanic/panic/fatal|info|EFFECTIVE|Lowest level to log.
             log-format|choice console/json|console|EFFECTIVE|console writes lines for people, json writes JSON with etcd's keys.

@@ -71,6 +71,18 @@ final class SessionTest {
     }
 
     @Test
+    void only_root_sees_threads_and_recordings() throws Exception {
+        for (String path : new String[] {"/debug/threads", "/debug/jfr?seconds=1"}) {
+            assertThat(REST.get(path).statusCode()).isEqualTo(401);
+            assertThat(REST.get(path, "Authorization", basic(PASSWORD)).statusCode())
+                    .isEqualTo(403);
+        }
+        byte[] root = ("root:" + PASSWORD).getBytes(StandardCharsets.UTF_8);
+        String header = "Basic " + Base64.getEncoder().encodeToString(root);
+        assertThat(REST.get("/debug/threads", "Authorization", header).statusCode()).isEqualTo(200);
+    }
+
+    @Test
     void a_client_must_sign_in() throws Exception {
         HttpResponse<String> refused = REST.get("/kv/app/a");
         assertThat(refused.statusCode()).as(refused.body()).isEqualTo(401);

@@ -10,8 +10,11 @@ import io.metastore.cli.etcdctl.output.Answer;
 import io.metastore.cli.etcdctl.output.Output;
 import io.metastore.cli.tool.Endpoint;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a command. The connection opens when it is first used. Used by one thread. */
@@ -109,6 +112,23 @@ public final class Invocation implements AutoCloseable {
     public String page(String endpoint, String path) throws IOException {
         return Client.options(arguments)
                 .page(Endpoint.parse(endpoint), path, credentials().authorization());
+    }
+
+    /**
+     * Begins to fetch a file that a member needs some time to make, on a thread of its own.
+     *
+     * @return fails like {@link #page}
+     */
+    public Future<byte[]> download(String endpoint, String path, Duration making) {
+        var options = Client.options(arguments);
+        String user = credentials().authorization();
+        var file =
+                new FutureTask<>(
+                        () -> options.download(Endpoint.parse(endpoint), path, user, making));
+        var thread = new Thread(file, "download");
+        thread.setDaemon(true);
+        thread.start();
+        return file;
     }
 
     /** The flags with which another command uses the same connection. Includes the password. */

@@ -185,6 +185,18 @@ public final class ConnectionOptions {
                 .read(endpoint.orWithTls(tls.areGiven()), path, authorization);
     }
 
+    /**
+     * Like {@link #page}, for a file that the member needs some time to make.
+     *
+     * @param making is added to the time that a command may take
+     */
+    public byte[] download(Endpoint endpoint, String path, String authorization, Duration making)
+            throws IOException {
+        long millis = commandTimeout.isZero() ? 0 : commandTimeout.plus(making).toMillis();
+        return new MemberPages(tls, (int) Math.min(millis, Integer.MAX_VALUE))
+                .download(endpoint.orWithTls(tls.areGiven()), path, authorization);
+    }
+
     /** Creates a connection, which opens with the first request. */
     public Connection connect(Endpoint endpoint) {
         var network = new NioEventLoopGroup(1, new DefaultThreadFactory("connection", true));

@@ -4,6 +4,7 @@ import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.Reasons;
 import io.netty.handler.ssl.JdkSslContext;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import javax.net.ssl.HttpsURLConnection;
@@ -31,6 +32,22 @@ final class MemberPages {
      *     page
      */
     String read(Endpoint endpoint, String path, String authorization) throws IOException {
+        return PageText.of(open(endpoint, path, authorization));
+    }
+
+    /** Like {@link #read}, for a file that need not be text. */
+    byte[] download(Endpoint endpoint, String path, String authorization) throws IOException {
+        HttpURLConnection response = open(endpoint, path, authorization);
+        if (response.getResponseCode() != HttpURLConnection.HTTP_OK) {
+            throw new IOException(PageText.of(response));
+        }
+        try (InputStream file = response.getInputStream()) {
+            return file.readAllBytes();
+        }
+    }
+
+    private HttpURLConnection open(Endpoint endpoint, String path, String authorization)
+            throws IOException {
         if (endpoint.isUnix()) {
             throw new IOException("HTTP needs an endpoint with a host and a port");
         }
@@ -41,7 +58,7 @@ final class MemberPages {
             boolean secret = !endpoint.usesTls() || http.getScheme().equals("https");
             response = get(endpoint, http, secret ? authorization : "");
         }
-        return PageText.of(response);
+        return response;
     }
 
     /** Returns when the response has begun. */
