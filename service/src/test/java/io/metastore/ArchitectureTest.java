@@ -208,6 +208,7 @@ final class ArchitectureTest {
                             "io.metastore.query..",
                             "io.metastore.log..",
                             "io.metastore.tls..",
+                            "io.metastore.tracing..",
                             "io.metastore.datadir..")
                     .should()
                     .dependOnClassesThat()
@@ -327,6 +328,15 @@ final class ArchitectureTest {
                     .should()
                     .dependOnClassesThat()
                     .resideInAPackage("com.google.crypto..");
+
+    @ArchTest
+    static final ArchRule only_otlp_names_opentelemetry =
+            noClasses()
+                    .that()
+                    .resideOutsideOfPackage("io.metastore.tracing.otlp")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("io.opentelemetry..");
 
     @ArchTest
     static final ArchRule only_s3_names_its_library =

@@ -66,6 +66,10 @@ final class Levels {
         levels.put("io.netty.channel.AbstractChannelHandlerContext", higher(wanted, Level.ERROR));
         // The same is true for its errors about clients that violate HTTP/2.
         levels.put("io.vertx.core.net.impl.ConnectionBase", java.util.logging.Level.OFF);
+        // These would log each attempt to reach the collector of traces.
+        for (String category : List.of("io.opentelemetry", "io.grpc.internal.ManagedChannelImpl")) {
+            levels.put(category, debug ? Level.INFO : java.util.logging.Level.OFF);
+        }
         return levels;
     }
 

@@ -10,12 +10,16 @@ import io.metastore.node.access.Callers;
 import io.metastore.rest.RestRoutes;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.Handover;
+import io.metastore.rest.routing.RequestObserver;
+import io.metastore.rest.routing.RequestSpans;
 import io.metastore.rest.routing.RestSettings;
+import io.metastore.tracing.Tracing;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
 import io.quarkus.arc.Unremovable;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -33,8 +37,13 @@ final class RestProducer {
             NodeConfig config,
             RestSettings settings,
             HttpMetrics metrics,
-            MessageWork work) {
-        return new RestRoutes(node, callers, List.of(metrics, log(config)), settings, work);
+            MessageWork work,
+            Tracing tracing) {
+        List<RequestObserver> observers = new ArrayList<>(List.of(metrics, log(config)));
+        if (tracing.isOn()) {
+            observers.add(new RequestSpans(tracing));
+        }
+        return new RestRoutes(node, callers, observers, settings, work);
     }
 
     /** For the parameters of resources. */

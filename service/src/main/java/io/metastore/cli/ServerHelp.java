@@ -50,7 +50,6 @@ final class ServerHelp {
         for (Topic topic : Topic.values()) {
             topic(topic, text);
         }
-        names("Accepted, but not yet implemented", SettingStatus.LATER, text);
         names("Accepted for compatibility with etcd; no effect", SettingStatus.ACCEPTED, text);
         names(
                 "Not available in this version; the server refuses to start with" + " them",

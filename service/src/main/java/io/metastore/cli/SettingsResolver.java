@@ -129,10 +129,6 @@ final class SettingsResolver {
                     warnings.add(
                             "%s (from %s) has no effect: %s"
                                     .formatted(setting.name(), given.origin(), setting.meaning()));
-            case LATER ->
-                    warnings.add(
-                            "%s (from %s) has no effect yet in this version"
-                                    .formatted(setting.name(), given.origin()));
             case BLOCKED, REMOVED ->
                     throw new SettingException(
                             "%s (from %s) cannot be ignored safely: %s"

@@ -33,7 +33,7 @@ final class EverySettingIT {
         // These settings replace or hide others that are also given.
         List.of("id", "cluster", "port", "grpc-addr", "config-file", "discovery-srv")
                 .forEach(settings::remove);
-        List<String> urls = urls(4);
+        List<String> urls = urls(5);
         settings.put("name", "every");
         settings.put("data-dir", directory.resolve("data").toString());
         // Log rotation is on and needs a file.
@@ -47,6 +47,7 @@ final class EverySettingIT {
         settings.put("initial-cluster", "every=" + urls.get(1));
         settings.put("listen-metrics-urls", urls.get(2));
         settings.put("listen-client-http-urls", urls.get(3));
+        settings.put("distributed-tracing-address", urls.get(4));
     }
 
     private static List<String> urls(int count) {

@@ -37,6 +37,8 @@ final class NodeConfigRules {
         metricsApart(node.urls());
         SecurityRules.check(node);
         checkCluster(node);
+        // For its errors, which should come before the member opens its data.
+        var unused = TracingMapping.from(values, System.getenv());
     }
 
     private static void checkElection(long election, int heartbeat) {

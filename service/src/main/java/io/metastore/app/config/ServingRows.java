@@ -99,10 +99,10 @@ final class ServingRows {
             logger|choice zap|zap|ACCEPTED|Only zap is accepted. If it is given without log-format, log-format becomes json.
             enable-log-rotation|bool|false|EFFECTIVE|Rotates the log file when it reaches its maximum size. log-outputs must then name exactly one file.
             log-rotation-config-json|text|{"maxsize": 100}|EFFECTIVE|Log rotation as JSON: maxsize in megabytes, maxage in days, maxbackups, localtime and compress. All but maxsize are off by default.
-            enable-distributed-tracing|bool|false|LATER|Sends traces over OTLP.
-            distributed-tracing-address|text|localhost:4317|LATER|Address of the trace collector.
-            distributed-tracing-service-name|text|etcd|LATER|Service name in traces.
-            distributed-tracing-instance-id|text||LATER|Instance ID in traces.
-            distributed-tracing-sampling-rate|int 0 1000000|0|LATER|Number of spans to sample per million.
+            enable-distributed-tracing|bool|false|EFFECTIVE|Sends OpenTelemetry spans of requests to a collector.
+            distributed-tracing-address|text|localhost:4317|EFFECTIVE|Host and port at which the collector serves OTLP over gRPC, without TLS.
+            distributed-tracing-service-name|text|etcd|EFFECTIVE|The attribute service.name of spans.
+            distributed-tracing-instance-id|text||EFFECTIVE|The attribute service.instance.id of spans; should differ between members.
+            distributed-tracing-sampling-rate|int 0 1000000|0|EFFECTIVE|Requests per million that are traced, of those without a trace of their caller. For the others, the caller decides.
             """;
 }

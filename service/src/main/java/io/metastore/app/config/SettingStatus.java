@@ -6,8 +6,6 @@ public enum SettingStatus {
     EFFECTIVE("works"),
     /** Accepted so that command lines written for etcd work; there is nothing here to set. */
     ACCEPTED("accepted, no effect"),
-    /** Accepted and said in the log: harmless until the feature that needs it exists. */
-    LATER("accepted, not yet implemented"),
     /** Stops the start unless it has its default: ignoring it would harm data or secrets. */
     BLOCKED("not available yet, refused at start"),
     /** Gone from etcd 3.7 as well; stops the start whatever its value. */

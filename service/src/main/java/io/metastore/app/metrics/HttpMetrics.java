@@ -31,7 +31,7 @@ public final class HttpMetrics implements RequestObserver {
     }
 
     @Override
-    public void began(Route route) {
+    public void began(Exchange exchange, Route route) {
         served(route).inProgress().increment();
     }
 

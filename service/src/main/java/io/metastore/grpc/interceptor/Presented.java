@@ -7,6 +7,7 @@ import io.grpc.ServerCall;
 import io.metastore.node.access.Credentials;
 import io.metastore.node.access.Origin;
 import io.metastore.tls.CertificateNames;
+import io.metastore.tracing.RequestTrace;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import javax.net.ssl.SSLSession;
@@ -34,7 +35,13 @@ public record Presented(Credentials credentials, Origin origin) {
         String certificate = users.areOn() && !gateway ? certificateName(call) : null;
         return new Presented(
                 Credentials.of(headers.get(TOKEN), headers.get(AUTHORIZATION), certificate),
-                new Origin(address(call), gateway ? "gateway" : "grpc"));
+                new Origin(
+                        address(call), gateway ? "gateway" : "grpc", current().origin().trace()));
+    }
+
+    /** Only a trace. {@link #with} keeps it. */
+    static Presented traced(RequestTrace trace) {
+        return new Presented(Credentials.NONE, new Origin("", "grpc", trace));
     }
 
     /** What the client of the current call presented. */

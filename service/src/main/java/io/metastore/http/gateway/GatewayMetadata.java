@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Creates the metadata of a call from HTTP headers: the token, the client API version, and every
- * header named {@code Grpc-Metadata-<key>}.
+ * Creates the metadata of a call from HTTP headers: the token, the client API version, the trace,
+ * and every header named {@code Grpc-Metadata-<key>}.
  */
 final class GatewayMetadata {
     /**
@@ -20,7 +20,8 @@ final class GatewayMetadata {
             Metadata.Key.of("grpcgateway-accept", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final String PREFIX = "grpc-metadata-";
-    private static final Set<String> PASSED_ON = Set.of("authorization", "client-api-version");
+    private static final Set<String> PASSED_ON =
+            Set.of("authorization", "client-api-version", "traceparent", "tracestate");
     private static final String PASSWORD = "Basic ";
     private static final Pattern KEY = Pattern.compile("[0-9a-z_.-]+");
 

@@ -9,6 +9,7 @@ import io.metastore.auth.LeaseKeys;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
 import io.metastore.mvcc.row.KeyRange;
+import io.metastore.tracing.RequestTrace;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -94,6 +95,11 @@ public final class Caller implements Executor {
 
     public Origin origin() {
         return origin;
+    }
+
+    /** Learns where the time of the request goes. */
+    public RequestTrace trace() {
+        return origin.trace();
     }
 
     /** Where responses complete; the same object for all requests on an event loop. */

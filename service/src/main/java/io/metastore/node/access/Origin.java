@@ -1,14 +1,22 @@
 package io.metastore.node.access;
 
+import io.metastore.tracing.RequestTrace;
+
 /**
- * Where a request came from, for the audit log.
+ * Where a request came from, for the audit log and for traces.
  *
  * @param address the client's address and port, or empty if there is none
  * @param api the interface that the client used: {@code grpc}, {@code gateway} or {@code rest}
+ * @param trace learns where the time of the request goes
  */
-public record Origin(String address, String api) {
+public record Origin(String address, String api, RequestTrace trace) {
     /** The member itself. */
     public static final Origin MEMBER = new Origin("", "member");
+
+    /** Of a request that is not traced. */
+    public Origin(String address, String api) {
+        this(address, api, RequestTrace.NONE);
+    }
 
     /** The address without the port. */
     public String host() {

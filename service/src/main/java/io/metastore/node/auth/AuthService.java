@@ -69,7 +69,9 @@ public final class AuthService {
         return caller.permitted(
                 request,
                 check -> {},
-                () -> reads.linearizable(caller.executor()).thenApply(point -> reader.status()));
+                () ->
+                        reads.linearizable(caller.executor(), caller.trace())
+                                .thenApply(point -> reader.status()));
     }
 
     /** What the client itself may do. Without a leader, as far as this member knows. */
@@ -142,7 +144,7 @@ public final class AuthService {
             Caller caller,
             Consumer<PermissionCheck> permission,
             Supplier<T> read) {
-        return reads.linearizable(caller.executor())
+        return reads.linearizable(caller.executor(), caller.trace())
                 .thenCompose(
                         point ->
                                 caller.reading(
@@ -291,7 +293,9 @@ public final class AuthService {
                                 .thenCompose(
                                         ready ->
                                                 proposals.submit(
-                                                        caller.authored(ready), caller.executor()))
+                                                        caller.authored(ready),
+                                                        caller.executor(),
+                                                        caller.trace()))
                                 .thenApply(type::cast));
     }
 }

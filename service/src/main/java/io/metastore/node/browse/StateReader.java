@@ -58,7 +58,8 @@ public final class StateReader {
         // The wait may apply an alarm that names this member.
         return serializable
                 ? CompletableFuture.completedFuture(null)
-                : reads.linearizable(caller.executor()).thenRun(() -> caller.admit(kind));
+                : reads.linearizable(caller.executor(), caller.trace())
+                        .thenRun(() -> caller.admit(kind));
     }
 
     private <T> T read(BiFunction<ReadTxn, AnswerRoom, T> work, AnswerRoom room) {

@@ -132,6 +132,6 @@ public final class KvService {
         caller.admit(RequestKind.ofRead(request));
         return serializable
                 ? CompletableFuture.completedFuture(null)
-                : reads.linearizable(caller.executor());
+                : reads.linearizable(caller.executor(), caller.trace());
     }
 }

@@ -97,7 +97,11 @@ public final class KvWriter {
     private CompletionStage<Message> submit(
             Command.Builder command, AnswerRoom room, Caller caller) {
         return proposals.submit(
-                caller.authored(command), room, caller.origin().host(), caller.executor());
+                caller.authored(command),
+                room,
+                caller.origin().host(),
+                caller.executor(),
+                caller.trace());
     }
 
     /** Takes the room that the response needs in the present state. */

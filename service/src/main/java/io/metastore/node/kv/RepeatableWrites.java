@@ -74,7 +74,7 @@ public final class RepeatableWrites {
         if (!(cause instanceof EtcdException known) || known.error() != EtcdError.NO_SPACE) {
             return CompletableFuture.failedFuture(cause);
         }
-        return reads.linearizable(caller.executor())
+        return reads.linearizable(caller.executor(), caller.trace())
                 .thenCompose(
                         point -> {
                             IdentifiedAnswer answer = find(identity);

@@ -38,7 +38,8 @@ public final class CompactionService {
                 proposals
                         .submit(
                                 caller.authored(Command.newBuilder().setCompaction(request)),
-                                caller.executor())
+                                caller.executor(),
+                                caller.trace())
                         .thenApply(CompactionResponse.class::cast);
         if (!request.getPhysical()) {
             return compacted;

@@ -50,7 +50,7 @@ public final class ClusterService {
             MemberListRequest request, Caller caller) {
         CompletionStage<Void> point =
                 request.getLinearizable()
-                        ? reads.linearizable(caller.executor())
+                        ? reads.linearizable(caller.executor(), caller.trace())
                         : CompletableFuture.completedFuture(null);
         return caller.permitted(
                 request,

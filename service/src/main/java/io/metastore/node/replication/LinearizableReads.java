@@ -4,6 +4,8 @@ import io.metastore.api.EtcdError;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.raft.Consensus;
+import io.metastore.tracing.Phase;
+import io.metastore.tracing.RequestTrace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -89,6 +91,18 @@ public final class LinearizableReads {
         // Reads that arrive in the same turn of the event loop share the barrier.
         Deliveries.atEndOfTurn(executor, () -> next(List.of()));
         return read.answer();
+    }
+
+    /** The same for the request of a client, whose trace shows the wait. */
+    public CompletionStage<Void> linearizable(Executor executor, RequestTrace trace) {
+        if (!trace.isOn()) {
+            return linearizable(executor);
+        }
+        long startNanos = timer.nanoTime();
+        return linearizable(executor)
+                .whenComplete(
+                        (point, failure) ->
+                                trace.passed(Phase.READ_BARRIER, startNanos, timer.nanoTime()));
     }
 
     /**

@@ -5,10 +5,12 @@ import io.metastore.api.EtcdError;
 import io.metastore.apply.EntryEncoder;
 import io.metastore.apply.Outcome;
 import io.metastore.mvcc.AnswerRoom;
+import io.metastore.tracing.Phase;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /** A command whose client waits for the response on the given executor. */
 final class PendingCommand {
@@ -19,6 +21,9 @@ final class PendingCommand {
     private final long startNanos;
     private final AnswerRoom room;
     private final CompletableFuture<Message> answer = new CompletableFuture<>();
+
+    /** Null unless the request is traced. */
+    private @Nullable CommandPhases phases;
 
     /**
      * @param client its IP address, or empty for the member itself
@@ -73,6 +78,29 @@ final class PendingCommand {
         return room;
     }
 
+    /** Must be called before the command is queued. */
+    void traceWith(CommandPhases traced) {
+        phases = traced;
+    }
+
+    void enter(Phase phase) {
+        if (phases != null) {
+            phases.enter(phase);
+        }
+    }
+
+    void applied() {
+        if (phases != null) {
+            phases.applied();
+        }
+    }
+
+    private void reportPhases() {
+        if (phases != null) {
+            phases.report();
+        }
+    }
+
     /** Completes on the executor, with the response or an {@code EtcdException}. */
     CompletionStage<Message> answer() {
         return answer;
@@ -80,6 +108,7 @@ final class PendingCommand {
 
     /** Passes on the outcome of the applied command. Runs on the executor. */
     void complete(Outcome outcome) {
+        reportPhases();
         if (outcome instanceof Outcome.Answered answered) {
             answer.complete(answered.response());
         } else if (outcome instanceof Outcome.TooLarge) {
@@ -92,7 +121,11 @@ final class PendingCommand {
     /** Ends the command with an error. Any thread. */
     void fail(EtcdError error) {
         try {
-            executor.execute(() -> answer.completeExceptionally(error.exception()));
+            executor.execute(
+                    () -> {
+                        reportPhases();
+                        answer.completeExceptionally(error.exception());
+                    });
         } catch (RejectedExecutionException e) {
             // The event loop has ended, and the connection of this client with it.
         }

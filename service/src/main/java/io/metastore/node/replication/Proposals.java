@@ -10,6 +10,8 @@ import io.metastore.command.Command;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.node.replication.EntriesInFlight.ProposedEntry;
 import io.metastore.node.runtime.Failures;
+import io.metastore.tracing.Phase;
+import io.metastore.tracing.RequestTrace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -75,7 +77,12 @@ public final class Proposals {
      * @param executor where the stage completes, with the response or an {@code EtcdException}
      */
     public CompletionStage<Message> submit(Command command, Executor executor) {
-        return submit(command, AnswerRoom.UNBOUNDED, "", executor);
+        return submit(command, executor, RequestTrace.NONE);
+    }
+
+    /** The same on behalf of a client, whose trace shows the phases of the command. */
+    public CompletionStage<Message> submit(Command command, Executor executor, RequestTrace trace) {
+        return submit(command, AnswerRoom.UNBOUNDED, "", executor, trace);
     }
 
     /**
@@ -86,7 +93,11 @@ public final class Proposals {
      * @param client the IP address; clients take turns
      */
     public CompletionStage<Message> submit(
-            Command command, AnswerRoom room, String client, Executor executor) {
+            Command command,
+            AnswerRoom room,
+            String client,
+            Executor executor,
+            RequestTrace trace) {
         byte[] encoded;
         try {
             encoded = encoder.apply(command);
@@ -104,6 +115,9 @@ public final class Proposals {
                         executor,
                         nanoTime.getAsLong(),
                         room);
+        if (trace.isOn()) {
+            pending.traceWith(new CommandPhases(trace, nanoTime));
+        }
         synchronized (lock) {
             if (stopped) {
                 return refused(EtcdError.STOPPED);
@@ -158,7 +172,11 @@ public final class Proposals {
         }
         synchronized (lock) {
             ProposedEntry entry = inFlight.get(sequence);
-            return entry == null ? Answers.NONE : command -> entry.commands().get(command).room();
+            if (entry == null) {
+                return Answers.NONE;
+            }
+            entry.commands().forEach(command -> command.enter(Phase.APPLY));
+            return command -> entry.commands().get(command).room();
         }
     }
 
@@ -177,6 +195,7 @@ public final class Proposals {
         for (int i = 0; i < outcomes.size(); i++) {
             PendingCommand command = entry.commands().get(i);
             Outcome outcome = outcomes.get(i);
+            command.applied();
             deliveries.add(command.executor(), () -> command.complete(outcome));
         }
         sendWaiting();
@@ -245,6 +264,7 @@ public final class Proposals {
                 return null;
             }
             List<PendingCommand> commands = queue.takeEntry(nanoTime.getAsLong());
+            commands.forEach(command -> command.enter(Phase.LOG));
             return commands.isEmpty() ? null : inFlight.add(commands);
         }
     }

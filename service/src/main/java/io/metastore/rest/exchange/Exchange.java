@@ -2,6 +2,7 @@ package io.metastore.rest.exchange;
 
 import io.metastore.message.MessageWork;
 import io.metastore.message.VertxInternals;
+import io.metastore.tracing.RequestTrace;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -38,6 +39,7 @@ public final class Exchange {
     private final String requestId;
     private final LongSupplier revision;
     private final MessageWork largeWork;
+    private RequestTrace trace = RequestTrace.NONE;
 
     /**
      * @param revision the present revision of the store
@@ -92,6 +94,15 @@ public final class Exchange {
 
     public String requestId() {
         return requestId;
+    }
+
+    public void traceWith(RequestTrace sampled) {
+        trace = sampled;
+    }
+
+    /** Learns where the time of the request goes. */
+    public RequestTrace trace() {
+        return trace;
     }
 
     /** Runs tasks on the event loop of the request. */

@@ -5,7 +5,7 @@ import io.metastore.rest.exchange.Exchange;
 /** Learns of each request that has found its route. Event loop; must not block. */
 public interface RequestObserver {
     /** A request has arrived. */
-    default void began(Route route) {}
+    default void began(Exchange exchange, Route route) {}
 
     /**
      * The answer begins. Its body may follow for a long time.

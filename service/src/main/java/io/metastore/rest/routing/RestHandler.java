@@ -115,7 +115,7 @@ public final class RestHandler implements Handler<RoutingContext> {
     private void observe(Exchange exchange, Route route) {
         long startNanos = System.nanoTime();
         HttpServerResponse response = exchange.request().response();
-        observers.forEach(observer -> observer.began(route));
+        observers.forEach(observer -> observer.began(exchange, route));
         // Handlers on the response itself would be replaced by those of Quarkus REST.
         exchange.routing()
                 .addHeadersEndHandler(
@@ -140,7 +140,8 @@ public final class RestHandler implements Handler<RoutingContext> {
 
     private CompletionStage<Caller> caller(Exchange exchange, Route route) {
         SocketAddress remote = exchange.request().remoteAddress();
-        Origin origin = new Origin(remote == null ? "" : remote.toString(), "rest");
+        Origin origin =
+                new Origin(remote == null ? "" : remote.toString(), "rest", exchange.trace());
         return callers.mustSignIn() && !route.open()
                 ? callers.authenticate(
                         HttpCredentials.of(exchange.request(), member.certificateUsers()),

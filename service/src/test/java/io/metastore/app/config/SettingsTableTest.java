@@ -92,6 +92,7 @@ class SettingsTableTest {
                                 "peer-key-file", "x.key",
                                 "enable-log-rotation", "true",
                                 "log-outputs", "x.log",
+                                "enable-distributed-tracing", "true",
                                 "listen-client-urls", "https://127.0.0.1:2379",
                                 "advertise-client-urls", "https://127.0.0.1:2379",
                                 "cert-file", "x.crt",

@@ -49,6 +49,20 @@ final class LinearizableReadsTest {
     }
 
     @Test
+    void a_trace_shows_the_wait_for_the_barrier() {
+        List<String> phases = new ArrayList<>();
+        var read =
+                reads.linearizable(
+                        eventLoop, (phase, start, end) -> phases.add(phase + " " + (end - start)));
+        timer.passMillis(4);
+
+        consensus.barrier().complete(9L);
+
+        assertThat(read).isCompleted();
+        assertThat(phases).containsExactly("READ_BARRIER 4000000");
+    }
+
+    @Test
     void without_a_leader_nobody_waits_who_takes_old_data() {
         leadership.set(new Leader(0, 5, false));
         assertThat(reads.latest(eventLoop).toCompletableFuture()).isCompleted();

@@ -232,6 +232,46 @@ final class ProposalsTest {
         assertThat(proposals.answers(PROPOSER, sequence)).isSameAs(Answers.NONE);
     }
 
+    @Test
+    void a_trace_has_the_time_of_each_phase_and_leaves_the_entry_as_it_is() {
+        List<String> phases = new ArrayList<>();
+        eventLoop.hold();
+        Command command = traced(phases);
+        nowNanos = 3;
+        eventLoop.goOn();
+        nowNanos = 10;
+        var unused = proposals.answers(PROPOSER, entry(attempts.get(0)).sequence());
+        nowNanos = 12;
+        applied(attempts.get(0));
+        nowNanos = 20;
+
+        proposals.flush();
+
+        assertThat(phases).containsExactly("QUEUE 0-3", "LOG 3-10", "APPLY 10-12");
+        assertThat(entry(attempts.get(0)).commands()).containsExactly(command);
+    }
+
+    @Test
+    void the_trace_of_a_command_that_times_out_shows_where_it_waited() {
+        List<String> phases = new ArrayList<>();
+        var unused = traced(phases);
+        nowNanos = 8_000_000_000L;
+
+        proposals.tick();
+
+        assertThat(phases).containsExactly("QUEUE 0-0", "LOG 0-8000000000");
+    }
+
+    private Command traced(List<String> phases) {
+        Command command = Command.newBuilder().setPut(PutRequest.getDefaultInstance()).build();
+        var unused =
+                proposals.submit(
+                        command,
+                        eventLoop,
+                        (phase, start, end) -> phases.add(phase + " " + start + "-" + end));
+        return command;
+    }
+
     private CompletionStage<Void> send(byte[] bytes) {
         Attempt attempt = new Attempt(bytes);
         attempts.add(attempt);

@@ -1,0 +1,102 @@
+package io.metastore.tracing.otlp;
+
+import io.metastore.log.LogLine;
+import io.metastore.tracing.SpanCounts;
+import io.opentelemetry.sdk.common.CompletableResultCode;
+import io.opentelemetry.sdk.trace.data.SpanData;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
+import java.util.Collection;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/**
+ * Passes batches to the collector, limits the spans that wait for it, and counts what becomes of
+ * them. It warns at most once a minute. Any thread.
+ */
+final class SpanDelivery implements SpanExporter {
+    static final int WAITING_SPANS_MAX = 4_096;
+
+    private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final SpanExporter collector;
+    private final String address;
+    private final SpanCounts counts;
+    private final LongSupplier nanoTime;
+    private final Consumer<LogLine> log;
+    private final Semaphore places = new Semaphore(WAITING_SPANS_MAX);
+    private long warnedNanos;
+    private boolean warned;
+
+    SpanDelivery(
+            SpanExporter collector,
+            String address,
+            SpanCounts counts,
+            LongSupplier nanoTime,
+            Consumer<LogLine> log) {
+        this.collector = collector;
+        this.address = address;
+        this.counts = counts;
+        this.nanoTime = nanoTime;
+        this.log = log;
+        warnedNanos = nanoTime.getAsLong() - PAUSE_NANOS;
+    }
+
+    /** Takes a place for a span that is about to end. Without one, the span counts as dropped. */
+    boolean reserve() {
+        boolean free = places.tryAcquire();
+        if (!free) {
+            counts.dropped().increment();
+        }
+        return free;
+    }
+
+    @Override
+    public CompletableResultCode export(Collection<SpanData> spans) {
+        int count = spans.size();
+        places.release(count);
+        CompletableResultCode result = collector.export(spans);
+        return result.whenComplete(
+                () -> {
+                    if (result.isSuccess()) {
+                        sent(count);
+                    } else {
+                        failed(count);
+                    }
+                });
+    }
+
+    private synchronized void sent(int count) {
+        if (warned) {
+            warned = false;
+            log.accept(LogLine.info("the trace collector at " + address + " takes spans again"));
+        }
+        counts.sent().add(count);
+    }
+
+    private synchronized void failed(int count) {
+        long now = nanoTime.getAsLong();
+        if (now - warnedNanos >= PAUSE_NANOS) {
+            warnedNanos = now;
+            warned = true;
+            log.accept(
+                    LogLine.warn(
+                            "the trace collector at "
+                                    + address
+                                    + " takes no spans, so they are lost; check that it runs and"
+                                    + " serves OTLP over gRPC without TLS"));
+        }
+        counts.failed().add(count);
+    }
+
+    @Override
+    public CompletableResultCode flush() {
+        return collector.flush();
+    }
+
+    @Override
+    public CompletableResultCode shutdown() {
+        return collector.shutdown();
+    }
+}
