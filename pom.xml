@@ -68,6 +68,7 @@
     <rocksdbjni.version>11.1.2</rocksdbjni.version>
     <aws-sdk.version>2.42.4</aws-sdk.version>
     <tink.version>1.24.0</tink.version>
+    <jna.version>5.17.0</jna.version>
     <jetcd.version>0.8.5</jetcd.version>
     <preact.version>10.28.0</preact.version>
     <htm.version>3.1.1</htm.version>
@@ -229,6 +230,11 @@
         <groupId>com.google.crypto.tink</groupId>
         <artifactId>tink</artifactId>
         <version>${tink.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>io.etcd</groupId>

@@ -82,6 +82,11 @@
       <groupId>com.google.crypto.tink</groupId>
       <artifactId>tink</artifactId>
     </dependency>
+    <dependency>
+      <!-- Calls execv. A member loads it only to start again after a repair (docs/adr/0062). -->
+      <groupId>net.java.dev.jna</groupId>
+      <artifactId>jna</artifactId>
+    </dependency>
 
     <!-- Tracing. Members load these only if it is on (docs/adr/0065). -->
     <dependency>

@@ -3,6 +3,7 @@ package io.metastore.app;
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.datadir.Conversion;
+import io.metastore.datadir.DirectorySuccession;
 import io.metastore.datadir.PrivateDirectories;
 import io.metastore.datadir.StartDirectory;
 import java.net.URI;
@@ -21,7 +22,8 @@ public final class DirectoryGuard {
     private DirectoryGuard() {}
 
     /**
-     * Looks at the data directory, and then creates it or closes it to other users.
+     * Looks at the data directory, completes a repair, and then creates the directory or closes it
+     * to other users.
      *
      * @throws io.metastore.datadir.DataDirectoryException when it belongs to something else
      */
@@ -33,6 +35,9 @@ public final class DirectoryGuard {
                         .collect(Collectors.toSet());
         var directory = new StartDirectory(member.dataDirectory(), member.walDirectory());
         directory.check(new Conversion(restoreOptions(config)), logs).forEach(LOG::warn);
+        new DirectorySuccession(member.dataDirectory(), member.walDirectory())
+                .finish()
+                .ifPresent(line -> line.to(LOG));
         PrivateDirectories.prepare(
                         member.dataDirectory(), member.walDirectory(), member.stateDirectory())
                 .forEach(LOG::warn);

@@ -2,8 +2,9 @@ package io.metastore.app;
 
 import io.metastore.node.membership.MemberRemovedException;
 import io.quarkus.runtime.Quarkus;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends the process when the member cannot continue: a state that may be wrong must not be served.
@@ -12,12 +13,13 @@ final class FatalFailure {
     private static final Logger LOG = Logger.getLogger(FatalFailure.class);
     private static final int EXIT_CODE = 1;
     private static final long ORDERLY_STOP_MILLIS_MAX = 10_000;
-    private static final AtomicBoolean STOPPING = new AtomicBoolean();
+    private static final AtomicReference<@Nullable Throwable> CAUSE = new AtomicReference<>();
+    private static volatile boolean stopped;
 
     private FatalFailure() {}
 
     static void stop(Throwable cause) {
-        if (!STOPPING.compareAndSet(false, true)) {
+        if (!CAUSE.compareAndSet(null, cause)) {
             return;
         }
         if (cause instanceof MemberRemovedException) {
@@ -32,12 +34,24 @@ final class FatalFailure {
         Quarkus.asyncExit(EXIT_CODE);
     }
 
+    /** Why the member has had to stop; null if it has not. */
+    static @Nullable Throwable cause() {
+        return CAUSE.get();
+    }
+
+    /** The member has stopped in good order, and the process stays for its repair. */
+    static void keepProcess() {
+        stopped = true;
+    }
+
     private static void haltLater() {
         try {
             Thread.sleep(ORDERLY_STOP_MILLIS_MAX);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        Runtime.getRuntime().halt(EXIT_CODE);
+        if (!stopped) {
+            Runtime.getRuntime().halt(EXIT_CODE);
+        }
     }
 }

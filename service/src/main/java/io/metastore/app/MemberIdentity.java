@@ -111,16 +111,19 @@ final class MemberIdentity {
     }
 
     private static Optional<byte[]> ask(BootstrapClient calls, Peer peer, byte[] request) {
+        return ask(calls, peer, request, ANSWER_MILLIS);
+    }
+
+    static Optional<byte[]> ask(BootstrapClient calls, Peer peer, byte[] request, int millis) {
         try {
-            return Optional.of(
-                    calls.call(peer, request, ANSWER_MILLIS).toCompletableFuture().join());
+            return Optional.of(calls.call(peer, request, millis).toCompletableFuture().join());
         } catch (CompletionException e) {
             LOG.debugf(e, "no answer from %s:%s", peer.host(), peer.port());
             return Optional.empty();
         }
     }
 
-    private static void pause() {
+    static void pause() {
         try {
             Thread.sleep(ROUND_PAUSE_MILLIS);
         } catch (InterruptedException e) {

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import org.jboss.logging.Logger;
 
@@ -62,7 +63,8 @@ final class NodeSettingsMapping {
                 new ReconfigurationRules(
                         values.flag("strict-reconfig-check"),
                         values.count("max-learners"),
-                        timeoutMillis),
+                        timeoutMillis,
+                        values.flag("auto-repair")),
                 new Placement(
                         values.count("leader-priority"),
                         values.given("leader-priority-file").map(Path::of).orElse(null),
@@ -72,14 +74,15 @@ final class NodeSettingsMapping {
                 values.millis("warning-apply-duration"),
                 config.compaction(),
                 config.verification(),
-                new SpaceLimits(
-                        quotaBytes(config),
-                        values.given("disk-reserve-bytes").stream()
-                                .mapToLong(Long::parseLong)
-                                .findAny(),
-                        messageBytes(config)),
+                new SpaceLimits(quotaBytes(config), diskReserveBytes(config), messageBytes(config)),
                 config.requests(),
                 config.auth());
+    }
+
+    static OptionalLong diskReserveBytes(NodeConfig config) {
+        return config.values().given("disk-reserve-bytes").stream()
+                .mapToLong(Long::parseLong)
+                .findAny();
     }
 
     private static long messageBytes(NodeConfig config) {

@@ -142,6 +142,7 @@ public final class Applier {
                     MEMBER_PUBLICATION,
                     MEMBER_ADDITION,
                     MEMBER_REMOVAL,
+                    MEMBER_REPLACEMENT,
                     MEMBER_UPDATE,
                     MEMBER_PROMOTION,
                     MEMBER_SURVIVAL ->

@@ -8,8 +8,8 @@ import io.metastore.command.Command;
 /**
  * Rejects commands while an alarm is raised. Under CORRUPT, clients cannot change keys or leases.
  * Under NOSPACE, they cannot make changes that need space. Commands that members propose themselves
- * always pass. The decision depends only on the replicated state, so it is the same on every
- * member.
+ * pass, except for a repair while other members are in doubt. The decision depends only on the
+ * replicated state, so it is the same on every member.
  */
 final class Guards {
     private Guards() {}
@@ -24,9 +24,20 @@ final class Guards {
         if (alarms.isRaised(AlarmType.CORRUPT) && ClientWrites.isOne(command)) {
             throw EtcdError.CORRUPT.exception();
         }
+        if (command.hasMemberReplacement()
+                && blamesOthers(alarms, command.getMemberReplacement().getId())) {
+            throw EtcdError.CORRUPT.exception();
+        }
         if (alarms.isRaised(AlarmType.NOSPACE) && needsSpace(command)) {
             throw EtcdError.NO_SPACE.exception();
         }
+    }
+
+    private static boolean blamesOthers(AlarmStore alarms, long id) {
+        return alarms.raised().stream()
+                .anyMatch(
+                        alarm ->
+                                alarm.getAlarm() == AlarmType.CORRUPT && alarm.getMemberID() != id);
     }
 
     private static boolean needsSpace(Command command) {

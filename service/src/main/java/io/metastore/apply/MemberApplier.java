@@ -18,6 +18,7 @@ final class MemberApplier {
             case MEMBER_PUBLICATION -> members.publish(batch, command.getMemberPublication());
             case MEMBER_ADDITION -> MemberChanges.add(batch, command.getMemberAddition());
             case MEMBER_REMOVAL -> MemberChanges.remove(batch, command.getMemberRemoval());
+            case MEMBER_REPLACEMENT -> MemberChanges.replace(batch, command.getMemberReplacement());
             case MEMBER_UPDATE -> MemberChanges.update(batch, command.getMemberUpdate());
             case MEMBER_PROMOTION -> MemberChanges.promote(batch, command.getMemberPromotion());
             case MEMBER_SURVIVAL ->

@@ -2,6 +2,7 @@ package io.metastore.cli;
 
 import io.metastore.app.DirectoryGuard;
 import io.metastore.app.NodeApplication;
+import io.metastore.app.StoppedRepair;
 import io.metastore.app.config.SettingException;
 import io.metastore.app.start.StartChecks;
 import io.metastore.cli.tool.ExitCode;
@@ -11,6 +12,7 @@ import io.metastore.log.LogSettings;
 import io.quarkus.runtime.LaunchMode;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jboss.logging.Logger;
 
 /** Runs a node in this process. */
@@ -36,7 +38,14 @@ final class QuarkusNode implements NodeRunner {
             return failed(StartFailure.explain(e));
         }
         var exitCode = new AtomicInteger(ExitCode.OK);
-        NodeApplication.run(settings.node(), (code, cause) -> stopped(code, cause, exitCode));
+        var startFailure = new AtomicReference<Throwable>();
+        NodeApplication.run(
+                settings.node(),
+                (code, cause) -> {
+                    startFailure.set(cause);
+                    stopped(code, cause, exitCode);
+                });
+        StoppedRepair.run(settings.node(), startFailure.get());
         return exitCode.get();
     }
 

@@ -21,7 +21,15 @@ public enum Level {
     LOG_SEGMENTS(3),
 
     /** Entries carry the clock of the leader, and revisions have a time. */
-    TIMES(4, "metastore.CommandList.unix_seconds");
+    TIMES(4, "metastore.CommandList.unix_seconds"),
+
+    /** A damaged member can be replaced in one command. */
+    REPAIR(
+            5,
+            "metastore.Command.member_replacement",
+            "metastore.MemberReplacement.id",
+            "metastore.MemberReplacement.unix_seconds",
+            "metastore.MemberReplacement.member_ids");
 
     /** The highest level that this program can run at. */
     public static final Level HIGHEST = values()[values().length - 1];

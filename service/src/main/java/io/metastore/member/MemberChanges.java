@@ -6,9 +6,11 @@ import io.metastore.api.etcdserverpb.MemberAddResponse;
 import io.metastore.api.etcdserverpb.MemberPromoteResponse;
 import io.metastore.api.etcdserverpb.MemberRemoveResponse;
 import io.metastore.api.etcdserverpb.MemberUpdateResponse;
+import io.metastore.command.LastReplacement;
 import io.metastore.command.MemberAddition;
 import io.metastore.command.MemberPromotion;
 import io.metastore.command.MemberRemoval;
+import io.metastore.command.MemberReplacement;
 import io.metastore.command.MemberSurvival;
 import io.metastore.command.MemberUpdate;
 import io.metastore.engine.WriteBatch;
@@ -65,6 +67,29 @@ public final class MemberChanges {
         }
         MemberRows.remove(batch, id);
         return MemberRemoveResponse.newBuilder().addAllMembers(MemberRows.all(batch)).build();
+    }
+
+    /** Gives the place of a member to a new one, which has not started yet. */
+    public static LastReplacement replace(WriteBatch batch, MemberReplacement replacement) {
+        Member member = existing(batch, replacement.getId());
+        List<Long> ids = MemberRows.all(batch).stream().map(Member::getID).toList();
+        if (!ids.equals(replacement.getMemberIdsList())) {
+            throw EtcdError.UNHEALTHY.exception();
+        }
+        long id = MemberIds.addedMemberId(member.getPeerURLsList(), replacement.getUnixSeconds());
+        if (ids.contains(id) || MemberRows.isRemoved(batch, id)) {
+            throw EtcdError.MEMBER_EXISTS.exception();
+        }
+        MemberRows.remove(batch, member.getID());
+        MemberRows.put(batch, member.toBuilder().setID(id).clearName().clearClientURLs().build());
+        LastReplacement last =
+                LastReplacement.newBuilder()
+                        .setId(member.getID())
+                        .setSuccessorId(id)
+                        .setUnixSeconds(replacement.getUnixSeconds())
+                        .build();
+        MemberRows.put(batch, last);
+        return last;
     }
 
     /** Changes the peer URLs of a member. */

@@ -2,6 +2,7 @@ package io.metastore.member;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.command.LastReplacement;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The rows of members: one row per member, and a marker in META for each removed member. */
 final class MemberRows {
     private static final byte[] REMOVED = "removed/".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] REPLACEMENT = "replacement".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NOTHING = {};
 
     private MemberRows() {}
@@ -47,6 +49,19 @@ final class MemberRows {
 
     static boolean isRemoved(View view, long id) {
         return view.get(Keyspace.META, removedKey(id)) != null;
+    }
+
+    static void put(WriteBatch batch, LastReplacement replacement) {
+        batch.put(Keyspace.META, REPLACEMENT, replacement.toByteArray());
+    }
+
+    static LastReplacement lastReplacement(View view) {
+        byte[] row = view.get(Keyspace.META, REPLACEMENT);
+        try {
+            return LastReplacement.parseFrom(row == null ? NOTHING : row);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("the last replacement cannot be decoded", e);
+        }
     }
 
     private static byte[] removedKey(long id) {

@@ -2,6 +2,7 @@ package io.metastore.member;
 
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.command.ClusterBootstrap;
+import io.metastore.command.LastReplacement;
 import io.metastore.command.MemberPublication;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
@@ -55,6 +56,11 @@ public final class MemberStore {
     /** The members in the newest committed state. */
     public List<Member> members() {
         return MemberRows.all(engine);
+    }
+
+    /** The last automatic repair. All fields are 0 if there was none. */
+    public LastReplacement lastReplacement() {
+        return MemberRows.lastReplacement(engine);
     }
 
     /** The cluster id in a state; 0 if the initial members have not been stored yet. */

@@ -20,14 +20,12 @@ import io.metastore.node.maintenance.Compaction;
 import io.metastore.node.maintenance.Defragmentation;
 import io.metastore.node.maintenance.HashService;
 import io.metastore.node.maintenance.Maintenance;
-import io.metastore.node.maintenance.PeerHashes;
 import io.metastore.node.maintenance.QuotaWarning;
 import io.metastore.node.maintenance.RevisionTimes;
-import io.metastore.node.maintenance.Verification;
+import io.metastore.node.membership.AutoRepair;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MemberPublisher;
 import io.metastore.node.membership.MembershipController;
-import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.remote.RemoteRequests;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.Proposals;
@@ -78,6 +76,7 @@ public final class Node implements AutoCloseable {
     private final MembershipController membership;
     private final MemberPublisher publisher;
     private final Maintenance maintenance;
+    private final DataChecks checks;
     private final Authentication authentication;
     private final NodeServices services;
     private final CompletionStage<Void> ready;
@@ -134,6 +133,7 @@ public final class Node implements AutoCloseable {
                         replication.headers(),
                         environment);
         maintenance = createMaintenance();
+        checks = new DataChecks(this);
         services = new NodeServices(this);
         // From then on, clients may ask for the revision of an earlier time.
         ready =
@@ -244,9 +244,7 @@ public final class Node implements AutoCloseable {
                 id -> space.alarms().clear(id, AlarmType.CORRUPT));
         space.start(background);
         maintenance.start(background);
-        Verification verification = verification();
-        verification.checkInitially();
-        verification.start();
+        checks.start();
         publisher.publish();
     }
 
@@ -272,7 +270,8 @@ public final class Node implements AutoCloseable {
                 replication.log(),
                 membership,
                 maintenance.hashes(),
-                new RemoteRequests(maintenance.defragmentation(), membership.transfer()));
+                new RemoteRequests(maintenance.defragmentation(), membership.transfer()),
+                repair());
     }
 
     /** What this member says about itself to the others. */
@@ -287,22 +286,6 @@ public final class Node implements AutoCloseable {
                 .setDataBytes(status.getDbSize())
                 .setDataBytesInUse(status.getDbSizeInUse())
                 .build();
-    }
-
-    private Verification verification() {
-        PeerHashes hashes =
-                new PeerHashes(
-                        cluster,
-                        maintenance.hashes(),
-                        consensus,
-                        new PeerRequestSender(consensus),
-                        settings.proposals().timeoutMillis());
-        return new Verification(
-                settings.verification(),
-                hashes,
-                replication.leadership(),
-                space.alarms(),
-                environment);
     }
 
     /** Completes when the cluster has a leader and knows where this member serves its clients. */
@@ -340,6 +323,10 @@ public final class Node implements AutoCloseable {
 
     public MembershipController membership() {
         return membership;
+    }
+
+    public AutoRepair repair() {
+        return checks.repair();
     }
 
     public Leadership leadership() {

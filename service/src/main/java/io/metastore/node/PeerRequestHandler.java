@@ -3,6 +3,7 @@ package io.metastore.node;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.metastore.node.maintenance.HashService;
+import io.metastore.node.membership.AutoRepair;
 import io.metastore.node.membership.MembershipController;
 import io.metastore.node.remote.RemoteRequests;
 import io.metastore.node.replication.LeaderLog;
@@ -24,6 +25,7 @@ final class PeerRequestHandler implements PeerHandler {
     private final MembershipController membership;
     private final HashService hashes;
     private final RemoteRequests remote;
+    private final AutoRepair repair;
 
     /**
      * @param progress returns what this member says about itself
@@ -33,12 +35,14 @@ final class PeerRequestHandler implements PeerHandler {
             LeaderLog log,
             MembershipController membership,
             HashService hashes,
-            RemoteRequests remote) {
+            RemoteRequests remote,
+            AutoRepair repair) {
         this.progress = progress;
         this.log = log;
         this.membership = membership;
         this.hashes = hashes;
         this.remote = remote;
+        this.repair = repair;
     }
 
     @Override
@@ -51,11 +55,12 @@ final class PeerRequestHandler implements PeerHandler {
         return answer(parse(request)).thenApply(Message::toByteArray);
     }
 
-    /** A process that is not a member yet may only ask for the cluster that it wants to join. */
+    /** A process that is no member may only ask for the cluster, or for its own repair. */
     @Override
     public CompletionStage<byte[]> handleStranger(byte[] bytes) {
         PeerRequest request = parse(bytes);
-        return (request.hasCluster() ? answer(request) : unknown()).thenApply(Message::toByteArray);
+        boolean allowed = request.hasCluster() || request.hasRepair();
+        return (allowed ? answer(request) : unknown()).thenApply(Message::toByteArray);
     }
 
     private CompletionStage<? extends Message> answer(PeerRequest request) {
@@ -74,6 +79,7 @@ final class PeerRequestHandler implements PeerHandler {
                 membership.placement().hold(request.getLeaderHold().getTerm());
                 yield CompletableFuture.completedStage(RequestOutcome.getDefaultInstance());
             }
+            case REPAIR -> repair.answer(request.getRepair());
             case REQUEST_NOT_SET -> unknown();
         };
     }

@@ -32,6 +32,11 @@ public final class CompactionCheck {
         return runFrom(hashes.ofCompactionsNewestFirst(), 0);
     }
 
+    /** The greatest revision at which a run found all members equal; 0 if none did. */
+    public long agreedRevision() {
+        return agreedRevision;
+    }
+
     private CompletionStage<Void> runFrom(List<StoreHash> newestFirst, int position) {
         if (position == newestFirst.size()
                 || newestFirst.get(position).revision() <= agreedRevision) {
@@ -53,7 +58,7 @@ public final class CompactionCheck {
                     new Inconsistency("compaction left different hashes", guilty, own, peers));
             return true;
         }
-        boolean complete = peers.stream().allMatch(peer -> Verdict.isComparable(own, peer));
+        boolean complete = Verdict.areComparable(own, peers);
         if (complete) {
             agreedRevision = Math.max(agreedRevision, own.revision());
         }

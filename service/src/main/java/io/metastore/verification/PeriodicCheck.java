@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 public final class PeriodicCheck {
     private final ClusterHashes hashes;
     private final Consumer<Inconsistency> findings;
+    private volatile long agreedRevision;
 
     /**
      * @param findings receives inconsistencies
@@ -40,6 +41,11 @@ public final class PeriodicCheck {
                         first ->
                                 hashes.computedByPeers(first.hash().revision())
                                         .thenCompose(peers -> runOn(first.hash(), peers)));
+    }
+
+    /** The greatest revision at which a run found all members equal; 0 if none did. */
+    public long agreedRevision() {
+        return agreedRevision;
     }
 
     private CompletionStage<Void> runOn(StoreHash first, List<PeerHash> peers) {
@@ -66,6 +72,8 @@ public final class PeriodicCheck {
         List<Long> guilty = Verdict.guilty(hashes.memberId(), first, peers);
         if (!guilty.isEmpty()) {
             tell("members have different hashes", guilty, first, peers);
+        } else if (Verdict.areComparable(first, peers)) {
+            agreedRevision = first.revision();
         }
     }
 

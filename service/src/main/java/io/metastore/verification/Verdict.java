@@ -38,6 +38,10 @@ final class Verdict {
                 : List.of(Inconsistency.NOBODY);
     }
 
+    static boolean areComparable(StoreHash own, List<PeerHash> peers) {
+        return peers.stream().allMatch(peer -> isComparable(own, peer));
+    }
+
     static boolean isComparable(StoreHash own, PeerHash peer) {
         return peer.answer() != null
                 && peer.answer().hash().compactRevision() == own.compactRevision()

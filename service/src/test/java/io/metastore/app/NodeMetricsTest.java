@@ -84,6 +84,9 @@ class NodeMetricsTest {
             metastore_leases 1
             metastore_member_corrupt 0
             metastore_member_recovering 1
+            metastore_repair_last_timestamp_seconds 0
+            metastore_repair_refused 0
+            metastore_repairs_total 0
             metastore_state_native_memory_bytes 0
             metastore_watcher_refusals_total 0
             """;

@@ -37,6 +37,7 @@ final class PeerRequestHandlerTest {
                             member.leadership,
                             member.environment.environment()),
                     null,
+                    null,
                     null);
 
     @Test

@@ -24,6 +24,7 @@ final class Cluster {
     private final List<Long> initialMembers;
     private final NavigableMap<Long, SimulatedMember> members = new TreeMap<>();
     private long wallJumpMillis;
+    private boolean autoRepair;
 
     /**
      * @param size members the cluster starts with
@@ -75,7 +76,28 @@ final class Cluster {
 
     SimulatedConsensus.Surroundings surroundings() {
         return new SimulatedConsensus.Surroundings(
-                scheduler, network, id -> members.get(id).consensus(), order, bugs);
+                scheduler,
+                network,
+                id -> members.containsKey(id) ? members.get(id).consensus() : null,
+                order,
+                bugs);
+    }
+
+    boolean hasAutoRepair() {
+        return autoRepair;
+    }
+
+    /** Restarts all members with {@code --auto-repair}. */
+    void enableAutoRepair() {
+        autoRepair = true;
+        running().forEach(SimulatedMember::crash);
+        members().forEach(SimulatedMember::start);
+    }
+
+    /** A member with an empty disk takes the place of one that has retired. */
+    void replace(SimulatedMember old, SimulatedMember successor) {
+        members.remove(old.id());
+        members.put(successor.id(), successor);
     }
 
     /** The time of day, which jumps. */

@@ -6,4 +6,7 @@ interface Script {
 
     /** Ends whatever is still wrong: every member runs and reaches every other afterwards. */
     void stop();
+
+    /** Fails unless the cluster, which has settled, is as the script expects it. */
+    default void check() {}
 }

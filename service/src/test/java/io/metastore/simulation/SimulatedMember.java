@@ -13,6 +13,7 @@ import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
+import io.metastore.node.membership.MemberRemovedException;
 import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One member of a simulated cluster through all its runs: a real node on simulated ground. */
 final class SimulatedMember {
-    private static final long CLUSTER = 77;
+    static final long CLUSTER = 77;
     private static final long REQUEST_MILLIS_MAX =
             NodeSettings.requestTimeoutMillis((int) RaftCore.ELECTION_MILLIS);
     private static final int SNAPSHOT_ENTRIES = 25;
@@ -58,17 +59,47 @@ final class SimulatedMember {
     private int runs;
     private int leaderPriority = Placement.PRIORITY_DEFAULT;
 
+    /** The members that it has met; empty for a founder. */
+    private final List<Member> joined;
+
+    private boolean retired;
+
     /** What a crash ends. */
     private record Run(
             Process process, Node node, SimulatedConsensus consensus, SimulatedEngine engine) {}
 
     SimulatedMember(Cluster cluster, long id, boolean durable, SplittableRandom random) {
+        this(cluster, id, durable, random, List.of());
+    }
+
+    private SimulatedMember(
+            Cluster cluster,
+            long id,
+            boolean durable,
+            SplittableRandom random,
+            List<Member> joined) {
+        this.joined = joined;
         this.cluster = cluster;
         this.id = id;
         this.durable = durable;
         this.random = random;
         this.hazards = new Hazards(cluster.scheduler());
-        this.disk = new Disk(Group.of(cluster.initialMembers()));
+        this.disk = new Disk(Group.of(joined.isEmpty() ? cluster.initialMembers() : List.of()));
+    }
+
+    /** The member that joins in place of this one. */
+    SimulatedMember successor(long successorId, List<Member> members) {
+        return new SimulatedMember(cluster, successorId, durable, random.split(), members);
+    }
+
+    /** Ends it for good, because its disk is damaged or it was removed. */
+    void retire() {
+        retired = true;
+        crash();
+    }
+
+    boolean isRetired() {
+        return retired;
     }
 
     long id() {
@@ -133,6 +164,9 @@ final class SimulatedMember {
     }
 
     void start() {
+        if (retired) {
+            return;
+        }
         runs++;
         Process process =
                 new Process(
@@ -180,15 +214,19 @@ final class SimulatedMember {
                 cluster.initialMembers().stream()
                         .map(member -> new Peer(member, "127.0.0.1", member.intValue()))
                         .toList();
+        int port = joined.isEmpty() ? (int) id : 1;
         return new NodeSettings(
-                new Identity(CLUSTER, id, name(), List.of("http://" + name()), members),
+                joined.isEmpty()
+                        ? new Identity(CLUSTER, id, name(), List.of("http://" + name()), members)
+                        : new Identity(
+                                CLUSTER, id, name(), List.of("http://" + name()), joined, true, 0),
                 new ConsensusConfig(
                         "simulated",
-                        new Peer(id, "127.0.0.1", (int) id),
-                        peers,
-                        peers,
+                        new Peer(id, "127.0.0.1", port),
+                        joined.isEmpty() ? peers : List.of(),
+                        joined.isEmpty() ? peers : List.of(new Peer(id, "127.0.0.1", port)),
                         "127.0.0.1",
-                        (int) id,
+                        port,
                         Path.of("target", "simulation", "nothing-is-written"),
                         (int) RaftCore.ELECTION_MILLIS,
                         (int) RaftCore.HEARTBEAT_MILLIS,
@@ -197,7 +235,7 @@ final class SimulatedMember {
                 Path.of("target", "simulation", "nothing-is-written"),
                 ProposalLimits.of(1 << 20, REQUEST_MILLIS_MAX, 64 << 20, 32_768, 16 << 20),
                 new WatchLimits(1_000, 100, 4, 2_000, 500, 5, 500, 3, 500, 100, 3_000_000_000L),
-                new ReconfigurationRules(false, 3, REQUEST_MILLIS_MAX),
+                new ReconfigurationRules(false, 3, REQUEST_MILLIS_MAX, cluster.hasAutoRepair()),
                 new Placement(leaderPriority, null, false),
                 SNAPSHOT_ENTRIES,
                 128,
@@ -258,7 +296,9 @@ final class SimulatedMember {
     }
 
     private void failed(Throwable cause) {
-        if (!hazards.memberFailed() && run != null) {
+        if (cause instanceof MemberRemovedException && cluster.hasAutoRepair()) {
+            retired = true;
+        } else if (!hazards.memberFailed() && run != null) {
             cluster.scheduler()
                     .fail(new SimulationFailure(name() + " failed without a reason", cause));
         }

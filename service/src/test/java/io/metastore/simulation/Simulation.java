@@ -78,6 +78,12 @@ final class Simulation {
         return new Simulation(seed, Bugs.none(), plan).run();
     }
 
+    /** A life with one repair. */
+    static Result run(long seed, Repair.Scene scene) {
+        Plan plan = new Plan(3, 5, 300, 18_000, cluster -> new Repair(cluster, scene));
+        return new Simulation(seed, Bugs.none(), plan).run();
+    }
+
     private Result run() {
         try {
             return live();
@@ -107,6 +113,7 @@ final class Simulation {
         scheduler.runFor(SETTLING_MILLIS);
         Acknowledged.require(answers() > answersBefore, "no answers after the faults");
         checkSettled(cluster);
+        script.check();
         acknowledged.checkRefused();
         int events = watchers.stream().mapToInt(WatchClient::events).sum();
         long entries = cluster.order().index();

@@ -20,6 +20,7 @@ final class CompactionCheckTest {
         check.run();
 
         assertThat(hashes.asked).containsExactly(9L);
+        assertThat(check.agreedRevision()).isEqualTo(9);
         assertThat(hashes.findings).isEmpty();
     }
 

@@ -29,12 +29,16 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** One of three members has a different value, with correct checksums. */
+/**
+ * One of three members has a different value, with correct checksums, or has lost its vote. {@link
+ * DivergenceRepairIT} has further repairs.
+ */
 @OnCluster(members = 3, storages = Storage.MEMORY, products = Product.METASTORE)
 final class DivergenceIT {
     private static final int WRITES = 300;
@@ -103,6 +107,23 @@ final class DivergenceIT {
         assertThatItServesNoData(wrong);
         assertThatNamedLeaderHandsOver(cluster, wrong);
         assertThatRemovalClearsTheAlarm(cluster, wrong);
+    }
+
+    @Test
+    void a_member_without_its_vote_replaces_itself_in_the_same_process() throws IOException {
+        Cluster cluster = launcher.steady().start("--auto-repair");
+        Member lost = cluster.followers().get(0);
+        long id = lost.client().memberId();
+        cluster.client().kv().put(put("diverge/early", "v"));
+        lost.kill();
+        Files.delete(Repairs.vote(lost));
+
+        lost.start();
+
+        Repairs.assertReplaced(cluster, lost, id);
+        assertThat(lost.log().sinceMark())
+                .containsSubsequence(
+                        "no vote file", "starting as the new member", "ready to serve");
     }
 
     private static void assertThatItServesNoData(Member wrong) {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,6 +27,11 @@ final class SilentChange {
 
     /** Gives the first key in the newest snapshot a different value of the same length. */
     static void inSnapshot(Path dataDir) {
+        inSnapshot(dataDir, (byte) 0);
+    }
+
+    /** The same, with a value that repeats the given byte. */
+    static void inSnapshot(Path dataDir, byte filler) {
         Path file =
                 newest(dataDir)
                         .orElseThrow(() -> new IllegalStateException("no snapshot in " + dataDir))
@@ -35,10 +41,9 @@ final class SilentChange {
             SnapshotFile whole = SnapshotFile.open(file);
             engine.restore(whole);
             KeyValue before = firstOf(engine);
-            KeyValue after =
-                    before.toBuilder()
-                            .setValue(ByteString.copyFrom(new byte[before.getValue().size()]))
-                            .build();
+            byte[] value = new byte[before.getValue().size()];
+            Arrays.fill(value, filler);
+            KeyValue after = before.toBuilder().setValue(ByteString.copyFrom(value)).build();
             try (WriteBatch batch = engine.begin()) {
                 batch.applied(whole.appliedIndex(), whole.appliedTerm());
                 batch.put(Keyspace.LATEST, before.getKey().toByteArray(), after.toByteArray());

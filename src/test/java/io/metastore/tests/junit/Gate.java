@@ -28,6 +28,7 @@ final class Gate {
             Map.ofEntries(
                     entry("BackupIT", List.of(ROCKSDB_X1)),
                     entry("BenchIT", List.of()),
+                    entry("DivergenceRepairIT", List.of()),
                     entry("DurabilityIT", List.of(MIXED_X3)),
                     entry("EngineKillIT", List.of()),
                     entry("FailoverIT", List.of()),

@@ -4,6 +4,7 @@ import io.metastore.api.EtcdVersion;
 import io.metastore.api.admin.Program;
 import io.metastore.node.Node;
 import io.metastore.node.access.MemberGate;
+import io.metastore.node.membership.AutoRepair;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.state.StateFigures;
 import io.metastore.node.upgrade.UpgradeService;
@@ -23,6 +24,7 @@ public final class NodeMetrics {
         program(node.services().upgrades());
         leadership(node);
         placement(node);
+        repairs(node.repair());
         proposals(node);
         reads(node.stats());
         changes(node.stats());
@@ -109,6 +111,21 @@ public final class NodeMetrics {
                 "metastore_leader_priority_transfer_failures_total",
                 "Number of times that a member with a higher priority did not take over.",
                 node.membership().placement()::failures);
+    }
+
+    private void repairs(AutoRepair repair) {
+        meters.counter(
+                "metastore_repairs_total",
+                "Number of damaged members that this member has replaced as the leader.",
+                repair::repairs);
+        meters.flag(
+                "metastore_repair_refused",
+                "Whether this member, as the leader, refuses to replace a damaged member.",
+                repair::isRefusing);
+        meters.gauge(
+                "metastore_repair_last_timestamp_seconds",
+                "The time of the last automatic repair in the cluster; 0 if there was none.",
+                repair::lastSeconds);
     }
 
     private void proposals(Node node) {

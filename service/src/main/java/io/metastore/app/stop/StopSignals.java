@@ -14,8 +14,9 @@ public final class StopSignals {
     /** Shells use this number for a process that a signal ended, plus the number of the signal. */
     private static final int ENDED_BY_SIGNAL = 128;
 
+    private static final AtomicBoolean RECEIVED = new AtomicBoolean();
+
     private final Runnable stop;
-    private final AtomicBoolean received = new AtomicBoolean();
 
     private StopSignals(Runnable stop) {
         this.stop = stop;
@@ -33,9 +34,14 @@ public final class StopSignals {
         }
     }
 
+    /** Whether somebody has asked this process to stop. */
+    public static boolean isReceived() {
+        return RECEIVED.get();
+    }
+
     /** The JVM calls this on a new thread for each signal. */
     private void receive(Signal signal) {
-        if (received.compareAndSet(false, true)) {
+        if (RECEIVED.compareAndSet(false, true)) {
             stop.run();
         } else {
             LOG.warn("stopping at once after a second signal");

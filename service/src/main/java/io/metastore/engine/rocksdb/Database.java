@@ -38,7 +38,8 @@ final class Database {
     private static final byte[] METADATA_NAME = "summaries".getBytes(US_ASCII);
     private static final String DAMAGED =
             ". It is damaged: remove this member from its cluster, empty its data directory and add"
-                    + " it again, or restore a backup. \"metastore check\" says what is wrong.";
+                    + " it again, or restore a backup. \"metastore check\" says what is wrong."
+                    + " With --auto-repair, a cluster of three or more replaces it by itself.";
 
     private final Path directory;
     private final RocksDB rocks;
@@ -266,7 +267,8 @@ final class Database {
         return new EngineException(
                 "cannot %s the state in %s: %s%s"
                         .formatted(what, directory, e.getMessage(), damaged ? DAMAGED : ""),
-                e);
+                e,
+                damaged);
     }
 
     /** Accepts no more users, and releases the memory after the last one has left. */

@@ -1,6 +1,7 @@
 package io.metastore.node.maintenance;
 
 import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.log.LogLine;
 import io.metastore.node.admission.Alarms;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.runtime.NodeEnvironment;
@@ -94,6 +95,20 @@ public final class Verification {
 
     private void found(Inconsistency inconsistency) {
         events.inconsistent(inconsistency);
+        if (alarms.raised().stream().noneMatch(alarm -> alarm.getAlarm() == AlarmType.CORRUPT)) {
+            events.happened(lastAgreement());
+        }
         inconsistency.guilty().forEach(memberId -> alarms.raise(memberId, AlarmType.CORRUPT));
+    }
+
+    /** No repair takes back what a wrong member has told its clients. */
+    private LogLine lastAgreement() {
+        long revision = Math.max(periodic.agreedRevision(), ofCompactions.agreedRevision());
+        String since =
+                revision == 0
+                        ? "this member has not seen all members agree since it started"
+                        : "all members last agreed at revision " + revision;
+        return LogLine.warn(since + "; clients may have read wrong data since then")
+                .fact("agreed-revision", revision);
     }
 }

@@ -3,6 +3,7 @@ package io.metastore.node.membership;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.command.LastReplacement;
 import io.metastore.member.Identity;
 import io.metastore.member.MemberStore;
 import io.metastore.member.MemberView;
@@ -137,6 +138,15 @@ public final class ClusterView {
     /** Whether a member has been removed from the list for good; reads the applied state. */
     boolean isRemoved(long id) {
         return store.view(id).removed();
+    }
+
+    /** The last automatic repair; reads the applied state. */
+    LastReplacement lastReplacement() {
+        return store.lastReplacement();
+    }
+
+    long clusterId() {
+        return identity.clusterId();
     }
 
     /**

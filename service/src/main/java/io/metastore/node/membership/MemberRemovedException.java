@@ -9,6 +9,7 @@ public final class MemberRemovedException extends RuntimeException {
                 "member "
                         + Long.toHexString(memberId)
                         + " has been permanently removed from its cluster; its data directory is of"
-                        + " no more use and must be deleted before a new member can start there");
+                        + " no more use and must be deleted before a new member can start there,"
+                        + " unless --auto-repair has replaced it and now moves its files aside");
     }
 }

@@ -145,6 +145,11 @@ public final class MembershipController {
                 new LearnerPromotion(inquiry, proposals, configuration));
     }
 
+    public AutoRepair repair(AutoRepair.Parts parts) {
+        return new AutoRepair(
+                rules.autoRepair(), cluster, health, consensus, leadership, parts, environment);
+    }
+
     private long unixSeconds() {
         return TimeUnit.MILLISECONDS.toSeconds(environment.wallMillis().getAsLong());
     }

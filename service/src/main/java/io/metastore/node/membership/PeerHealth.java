@@ -142,6 +142,14 @@ final class PeerHealth {
                 && nanoTime.getAsLong() - contact.sinceNanos() >= HEALTHY_MILLIS * 1_000_000;
     }
 
+    /** The last responses of the healthy members, by id. */
+    Map<Long, ProgressResponse> healthy() {
+        Map<Long, ProgressResponse> healthy = new HashMap<>();
+        contacts.forEach((id, contact) -> healthy.put(id, contact.progress()));
+        healthy.keySet().removeIf(id -> !isHealthy(id));
+        return healthy;
+    }
+
     /** The index that the member had applied when it responded last; -1 if it does not respond. */
     long appliedIndex(long id) {
         Contact contact = contacts.get(id);

@@ -14,6 +14,8 @@ import io.metastore.peer.PromotionCheckRequest;
 import io.metastore.peer.PromotionCheckResponse;
 import io.metastore.peer.RaftMembershipRequest;
 import io.metastore.peer.RaftMembershipResponse;
+import io.metastore.peer.RepairRequest;
+import io.metastore.peer.RepairResponse;
 import io.metastore.peer.RequestOutcome;
 import io.metastore.raft.Consensus;
 import java.util.concurrent.CompletionStage;
@@ -110,6 +112,15 @@ public final class PeerRequestSender {
                         .setLeaderHold(LeaderHoldRequest.newBuilder().setTerm(term)),
                 RequestOutcome.parser(),
                 RESPONSE_MILLIS_MAX);
+    }
+
+    /** Asks the leader to replace this member. */
+    CompletionStage<RepairResponse> repair(long leaderId, RepairRequest request) {
+        return send(
+                leaderId,
+                PeerRequest.newBuilder().setRepair(request),
+                RepairResponse.parser(),
+                RepairInquiry.RESPONSE_MILLIS_MAX);
     }
 
     private <T> CompletionStage<T> send(

@@ -90,7 +90,7 @@ final class Reconfiguration {
         return CompletableFuture.completedStage(agrees(now.members(), configuration));
     }
 
-    private static boolean agrees(List<Member> members, GroupConfiguration configuration) {
+    static boolean agrees(List<Member> members, GroupConfiguration configuration) {
         Set<Long> voters = new HashSet<>();
         Set<Long> learners = new HashSet<>();
         members.forEach(m -> (m.getIsLearner() ? learners : voters).add(m.getID()));

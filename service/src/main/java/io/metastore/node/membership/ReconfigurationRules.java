@@ -7,5 +7,12 @@ package io.metastore.node.membership;
  * @param learnersMax how many learners the cluster may have
  * @param timeoutMillis how long a client waits until a change of members, or of the leader, has
  *     taken effect
+ * @param autoRepair whether damaged members are replaced without a person
  */
-public record ReconfigurationRules(boolean strict, int learnersMax, long timeoutMillis) {}
+public record ReconfigurationRules(
+        boolean strict, int learnersMax, long timeoutMillis, boolean autoRepair) {
+    /** Rules without automatic repair. */
+    public ReconfigurationRules(boolean strict, int learnersMax, long timeoutMillis) {
+        this(strict, learnersMax, timeoutMillis, false);
+    }
+}

@@ -81,7 +81,8 @@ public final class DataDirectory {
                         + " is damaged: "
                         + cause.getMessage()
                         + ". Nothing was changed. Remove this member from its cluster, empty the"
-                        + " directory and add the member again, or restore it from a backup.",
+                        + " directory and add the member again, or restore it from a backup."
+                        + " With --auto-repair, a cluster of three or more replaces it by itself.",
                 cause);
     }
 
@@ -95,6 +96,10 @@ public final class DataDirectory {
         }
         if (Files.exists(log()) || Files.exists(snapshots())) {
             throw new CorruptLogException("there is a log but no vote file");
+        }
+        if (Files.exists(peersFile())) {
+            // Only a member that has had a vote file writes this one.
+            throw new CorruptLogException("the log and the vote file are missing");
         }
         Files.createDirectories(root);
         DurableFiles.replace(voteFile(), Vote.NONE.encode());
