@@ -443,6 +443,8 @@ final class ArchitectureTest {
                     .definedBy("io.metastore.node.replication")
                     .layer("disk")
                     .definedBy("io.metastore.node.disk")
+                    .layer("top")
+                    .definedBy("io.metastore.node.top")
                     .layer("runtime")
                     .definedBy("io.metastore.node.runtime")
                     .whereLayer("node")
@@ -450,6 +452,8 @@ final class ArchitectureTest {
                     .whereLayer("raftkv")
                     .mayNotBeAccessedByAnyLayer()
                     .whereLayer("auth")
+                    .mayOnlyBeAccessedByLayers("node")
+                    .whereLayer("top")
                     .mayOnlyBeAccessedByLayers("node")
                     .whereLayer("remote")
                     .mayOnlyBeAccessedByLayers("node")
@@ -464,7 +468,7 @@ final class ArchitectureTest {
                     .whereLayer("kv")
                     .mayOnlyBeAccessedByLayers("node", "browse", "lock", "raftkv")
                     .whereLayer("membership")
-                    .mayOnlyBeAccessedByLayers("node", "maintenance", "raftkv", "remote")
+                    .mayOnlyBeAccessedByLayers("node", "maintenance", "raftkv", "remote", "top")
                     .whereLayer("admission")
                     .mayOnlyBeAccessedByLayers("node", "kv", "lease", "maintenance")
                     .whereLayer("state")
@@ -480,7 +484,8 @@ final class ArchitectureTest {
                             "maintenance",
                             "membership",
                             "raftkv",
-                            "remote")
+                            "remote",
+                            "top")
                     .whereLayer("replication")
                     .mayOnlyBeAccessedByLayers(
                             "node",

@@ -8,7 +8,7 @@ public final class InvalidInputException extends RuntimeException {
 
     private final String reason;
 
-    InvalidInputException(String reason) {
+    public InvalidInputException(String reason) {
         super(reason, null, false, false);
         this.reason = reason;
     }

@@ -14,6 +14,8 @@ import io.metastore.log.AuditLog;
 import io.metastore.node.Node;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.kv.RepeatableWrites;
+import io.metastore.node.top.SpaceService;
+import io.metastore.node.top.TopService;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
@@ -82,8 +84,12 @@ final class MetricsProducer {
     @Produces
     @Singleton
     BrowseMetrics browseMetrics(
-            PrometheusMeterRegistry registry, BrowseService browsing, RepeatableWrites writes) {
-        return new BrowseMetrics(registry, browsing, writes);
+            PrometheusMeterRegistry registry,
+            BrowseService browsing,
+            RepeatableWrites writes,
+            TopService top,
+            SpaceService space) {
+        return new BrowseMetrics(registry, browsing, writes, top, space);
     }
 
     @Produces

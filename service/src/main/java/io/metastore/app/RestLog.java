@@ -36,6 +36,7 @@ final class RestLog implements RequestObserver {
 
     private static boolean waits(Exchange exchange, Route route) {
         return exchange.target().query().contains("wait=")
+                || route.template().startsWith("/api/v1/top")
                 || route.template().equals("/api/v1/locks")
                 || route.template().equals("/debug/jfr");
     }

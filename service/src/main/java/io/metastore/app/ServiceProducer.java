@@ -20,6 +20,8 @@ import io.metastore.node.membership.LeadershipTransfer;
 import io.metastore.node.raftkv.NodeFacts;
 import io.metastore.node.raftkv.RaftKvService;
 import io.metastore.node.replication.Leadership;
+import io.metastore.node.top.SpaceService;
+import io.metastore.node.top.TopService;
 import io.metastore.node.upgrade.UpgradeService;
 import io.metastore.watch.WatchHub;
 import jakarta.enterprise.inject.Produces;
@@ -61,6 +63,18 @@ final class ServiceProducer {
     @Singleton
     BrowseService browsing(Node node) {
         return node.services().browsing();
+    }
+
+    @Produces
+    @Singleton
+    TopService top(Node node) {
+        return node.services().top();
+    }
+
+    @Produces
+    @Singleton
+    SpaceService space(Node node) {
+        return node.services().space();
     }
 
     @Produces

@@ -39,6 +39,7 @@ final class RootCommand implements Callable<Integer> {
               cert         Creates certificates.
               bench        Generates load on a running cluster and measures it.
               shell, batch Run many commands in one process.
+              top          Shows the busiest clients and keys, and what takes the most space.
               diagnose     Collects the status and metrics of all members in a file.
               console      Opens the web console.
               context      Stores connections to clusters under short names.

@@ -10,13 +10,20 @@ import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.api.admin.RevisionTimesResponse;
 import io.metastore.api.admin.SearchRequest;
 import io.metastore.api.admin.SearchResponse;
+import io.metastore.api.admin.SpaceRequest;
+import io.metastore.api.admin.SpaceResponse;
+import io.metastore.api.admin.TopRequest;
+import io.metastore.api.admin.TopResponse;
 import io.metastore.api.admin.UpgradeStatusRequest;
 import io.metastore.api.admin.UpgradeStatusResponse;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
+import io.metastore.input.InvalidInputException;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
 import io.metastore.node.runtime.Failures;
+import io.metastore.node.top.SpaceService;
+import io.metastore.node.top.TopService;
 import io.metastore.node.upgrade.UpgradeRejectedException;
 import io.metastore.node.upgrade.UpgradeService;
 import io.quarkus.grpc.GrpcService;
@@ -31,13 +38,22 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final UpgradeService upgrades;
     private final TimeService times;
     private final BrowseService browse;
+    private final TopService top;
+    private final SpaceService space;
 
     AdminGrpcService(
-            Calls calls, UpgradeService upgrades, TimeService times, BrowseService browse) {
+            Calls calls,
+            UpgradeService upgrades,
+            TimeService times,
+            BrowseService browse,
+            TopService top,
+            SpaceService space) {
         this.calls = calls;
         this.upgrades = upgrades;
         this.times = times;
         this.browse = browse;
+        this.top = top;
+        this.space = space;
     }
 
     @Override
@@ -65,6 +81,16 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     }
 
     @Override
+    public Uni<TopResponse> top(TopRequest request) {
+        return calls.unary(request, (asked, caller) -> checked(top.top(asked, caller)));
+    }
+
+    @Override
+    public Uni<SpaceResponse> topSpace(SpaceRequest request) {
+        return calls.unary(request, (asked, caller) -> checked(space.space(asked, caller)));
+    }
+
+    @Override
     public Uni<RevisionAtResponse> revisionAt(RevisionAtRequest request) {
         return calls.unary(request, times::revisionAt);
     }
@@ -72,6 +98,18 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     @Override
     public Uni<RevisionTimesResponse> revisionTimes(RevisionTimesRequest request) {
         return calls.unary(request, times::timesOf);
+    }
+
+    /** Gives the rejection of a request's arguments its status. */
+    private static <T> CompletionStage<T> checked(CompletionStage<T> response) {
+        return response.exceptionallyCompose(
+                failure ->
+                        CompletableFuture.failedStage(
+                                Failures.cause(failure) instanceof InvalidInputException invalid
+                                        ? Status.INVALID_ARGUMENT
+                                                .withDescription(invalid.getMessage())
+                                                .asRuntimeException()
+                                        : failure));
     }
 
     private static <T> CompletionStage<T> withStatus(Throwable failure) {

@@ -271,7 +271,8 @@ public final class Node implements AutoCloseable {
                 membership,
                 maintenance.hashes(),
                 new RemoteRequests(maintenance.defragmentation(), membership.transfer()),
-                repair());
+                repair(),
+                services.top());
     }
 
     /** What this member says about itself to the others. */

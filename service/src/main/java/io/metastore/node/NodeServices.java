@@ -28,6 +28,9 @@ import io.metastore.node.membership.ClusterService;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.remote.RemoteMembers;
 import io.metastore.node.state.Stores;
+import io.metastore.node.top.SpaceService;
+import io.metastore.node.top.TopService;
+import io.metastore.node.traffic.Traffic;
 import io.metastore.node.upgrade.UpgradeService;
 
 /**
@@ -35,11 +38,14 @@ import io.metastore.node.upgrade.UpgradeService;
  * requests. Any thread.
  */
 public final class NodeServices {
+    private final Traffic traffic = new Traffic();
     private final Callers callers;
     private final KvService kv;
     private final RepeatableWrites repeatableWrites;
     private final BrowseService browsing;
     private final TimeService times;
+    private final TopService top;
+    private final SpaceService space;
     private final LeaseService leases;
     private final LeasePages leasePages;
     private final LockService locks;
@@ -55,7 +61,7 @@ public final class NodeServices {
         Replication log = node.replication;
         Admission admission = node.space().admission();
         StateReader reader = stateReader(node);
-        callers = callers(node);
+        callers = callers(node, traffic);
         kv = kv(node);
         repeatableWrites =
                 new RepeatableWrites(kv, log.reads(), node.stores.engine(), log.headers());
@@ -66,6 +72,8 @@ public final class NodeServices {
                         new Restorer(kv, node.settings.kvLimits()),
                         node.environment.nanoTime());
         times = new TimeService(reader, node.stores.level(), node.environment.wallMillis());
+        top = top(node, traffic);
+        space = new SpaceService(node.stores.keys(), node.guard, node.environment);
         leases = leases(node);
         leasePages = new LeasePages(reader, node.stores.engine(), log.leaseClock());
         LockEnvironment queues =
@@ -97,19 +105,25 @@ public final class NodeServices {
                         log.proposals());
     }
 
-    private static Callers callers(Node node) {
+    private static Callers callers(Node node, Traffic traffic) {
         Stores stores = node.stores;
         Caller.Rules rules =
                 new Caller.Rules(
                         node.gate,
                         stores.auth()::state,
                         (lease, from) -> LeaseStore.attachedKey(stores.engine(), lease, from),
-                        node.replication.reads()::linearizable);
+                        node.replication.reads()::linearizable,
+                        traffic);
         return new Callers(
                 rules,
                 node.authentication().signIn(),
                 new AuditTrail(
                         node.environment.events().auditLog(), node.environment.wallMillis()));
+    }
+
+    private static TopService top(Node node, Traffic traffic) {
+        var peers = new PeerRequestSender(node.consensus);
+        return new TopService(traffic, node.cluster(), peers, node.environment.background());
     }
 
     private static KvService kv(Node node) {
@@ -171,6 +185,16 @@ public final class NodeServices {
     /** When revisions were made. */
     public TimeService times() {
         return times;
+    }
+
+    /** Who causes the load of the cluster. */
+    public TopService top() {
+        return top;
+    }
+
+    /** Which prefixes take the most space. */
+    public SpaceService space() {
+        return space;
     }
 
     public LeaseService leases() {

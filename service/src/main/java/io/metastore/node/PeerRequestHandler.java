@@ -5,8 +5,10 @@ import com.google.protobuf.Message;
 import io.metastore.node.maintenance.HashService;
 import io.metastore.node.membership.AutoRepair;
 import io.metastore.node.membership.MembershipController;
+import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.remote.RemoteRequests;
 import io.metastore.node.replication.LeaderLog;
+import io.metastore.node.top.TopService;
 import io.metastore.peer.PeerRequest;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.peer.RequestOutcome;
@@ -26,6 +28,7 @@ final class PeerRequestHandler implements PeerHandler {
     private final HashService hashes;
     private final RemoteRequests remote;
     private final AutoRepair repair;
+    private final TopService top;
 
     /**
      * @param progress returns what this member says about itself
@@ -36,13 +39,15 @@ final class PeerRequestHandler implements PeerHandler {
             MembershipController membership,
             HashService hashes,
             RemoteRequests remote,
-            AutoRepair repair) {
+            AutoRepair repair,
+            TopService top) {
         this.progress = progress;
         this.log = log;
         this.membership = membership;
         this.hashes = hashes;
         this.remote = remote;
         this.repair = repair;
+        this.top = top;
     }
 
     @Override
@@ -80,13 +85,14 @@ final class PeerRequestHandler implements PeerHandler {
                 yield CompletableFuture.completedStage(RequestOutcome.getDefaultInstance());
             }
             case REPAIR -> repair.answer(request.getRepair());
+            case TOP -> top.measure(request.getTop());
             case REQUEST_NOT_SET -> unknown();
         };
     }
 
     private static CompletionStage<Message> unknown() {
         return CompletableFuture.failedStage(
-                new UnsupportedOperationException("this version does not know the request"));
+                new UnsupportedOperationException(PeerRequestSender.UNKNOWN_REQUEST));
     }
 
     private static PeerRequest parse(byte[] bytes) {

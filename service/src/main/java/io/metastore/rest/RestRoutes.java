@@ -15,6 +15,7 @@ import io.metastore.rest.cluster.BackupReply;
 import io.metastore.rest.cluster.MaintenanceResource;
 import io.metastore.rest.cluster.MemberResource;
 import io.metastore.rest.cluster.StatusResource;
+import io.metastore.rest.cluster.TopResource;
 import io.metastore.rest.debug.DebugEndpoints;
 import io.metastore.rest.events.EventEndpoints;
 import io.metastore.rest.events.EventLimits;
@@ -53,6 +54,7 @@ public final class RestRoutes {
                     RoleResource.class,
                     SessionResource.class,
                     StatusResource.class,
+                    TopResource.class,
                     UserResource.class);
 
     private static final int OK = 200;

@@ -1,6 +1,8 @@
 package io.metastore.watch;
 
+import io.metastore.api.mvccpb.Event;
 import io.metastore.mvcc.row.KeyRange;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,4 +16,7 @@ public interface WatchPermission {
 
     /** Why the client may not see the keys, as a cancel reason; null if it may. */
     @Nullable String refusal(KeyRange range);
+
+    /** Learns which events the client is about to receive. */
+    default void shown(List<Event> events) {}
 }

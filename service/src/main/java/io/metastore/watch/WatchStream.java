@@ -248,6 +248,7 @@ public final class WatchStream {
     private void append(Delivery delivery) {
         if (!delivery.watcher().removed()) {
             delivery.watcher().setQuiet(false);
+            delivery.watcher().shown(delivery.events());
             outbox.addAll(responses.events(delivery));
         }
     }

@@ -1,5 +1,7 @@
 package io.metastore.watch;
 
+import io.metastore.api.mvccpb.Event;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,10 @@ final class Watcher {
     /** Why the client may no longer see the keys; null if it may. */
     @Nullable String refusal() {
         return permission.refusal(spec.range());
+    }
+
+    void shown(List<Event> events) {
+        permission.shown(events);
     }
 
     Inbox inbox() {

@@ -77,7 +77,13 @@ public final class SoloServer implements AutoCloseable {
         Calls calls = new Calls(parts.callers());
         return List.of(
                 new KvGrpcService(calls, parts.kv(), parts.compactions()),
-                new AdminGrpcService(calls, parts.upgrades(), parts.times(), parts.browsing()),
+                new AdminGrpcService(
+                        calls,
+                        parts.upgrades(),
+                        parts.times(),
+                        parts.browsing(),
+                        parts.top(),
+                        parts.space()),
                 new AuthGrpcService(
                         calls, node.authentication().service(), node.authentication().signIn()),
                 new LeaseGrpcService(calls, parts.leases()),

@@ -38,6 +38,7 @@ final class PeerRequestHandlerTest {
                             member.environment.environment()),
                     null,
                     null,
+                    null,
                     null);
 
     @Test

@@ -33,6 +33,7 @@ import io.metastore.cli.etcdctl.kv.WatchCommand;
 import io.metastore.cli.etcdctl.lease.LeaseCommands;
 import io.metastore.cli.etcdctl.lock.ElectCommand;
 import io.metastore.cli.etcdctl.lock.LockCommand;
+import io.metastore.cli.etcdctl.top.TopCommand;
 import io.metastore.cli.etcdctl.transfer.FileCommands;
 import io.metastore.cli.etcdctl.transfer.MirrorCommand;
 import java.util.List;
@@ -75,6 +76,7 @@ final class CommandTable {
                     "export",
                     "import",
                     "context",
+                    TopCommand.NAME,
                     UpgradeCommands.NAME);
 
     private CommandTable() {}
@@ -120,6 +122,7 @@ final class CommandTable {
             case "export" -> FileCommands.exportKeys();
             case "import" -> FileCommands.importKeys();
             case "context" -> ContextCommands.command();
+            case TopCommand.NAME -> TopCommand.command();
             case UpgradeCommands.NAME -> UpgradeCommands.command();
             default -> throw new IllegalArgumentException(name);
         };

@@ -109,8 +109,8 @@ public final class CallRules implements ServerInterceptor {
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
         if (method.getType().clientSendsOneMessage()
-                && !credentialsCount.getAsBoolean()
-                && !WRITES.contains(method.getFullMethodName())) {
+                && !WRITES.contains(method.getFullMethodName())
+                && !credentialsCount.getAsBoolean()) {
             return next.startCall(call, headers);
         }
         return Contexts.interceptCall(

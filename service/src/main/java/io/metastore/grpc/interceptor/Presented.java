@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What a client presents with a call: its credentials and where it is. */
 public record Presented(Credentials credentials, Origin origin) {
-    public static final Presented NOTHING = new Presented(Credentials.NONE, new Origin("", "grpc"));
+    public static final Presented NOTHING = new Presented(Credentials.NONE, Origin.UNKNOWN);
 
     private static final Context.Key<Presented> KEY = Context.keyWithDefault("client", NOTHING);
 
@@ -41,7 +41,7 @@ public record Presented(Credentials credentials, Origin origin) {
 
     /** Only a trace. {@link #with} keeps it. */
     static Presented traced(RequestTrace trace) {
-        return new Presented(Credentials.NONE, new Origin("", "grpc", trace));
+        return new Presented(Credentials.NONE, new Origin("", "", trace));
     }
 
     /** What the client of the current call presented. */

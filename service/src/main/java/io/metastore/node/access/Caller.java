@@ -4,11 +4,15 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
+import io.metastore.api.admin.TopRequest;
 import io.metastore.auth.AuthState;
 import io.metastore.auth.LeaseKeys;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
 import io.metastore.mvcc.row.KeyRange;
+import io.metastore.node.traffic.Activity;
+import io.metastore.node.traffic.Client;
+import io.metastore.node.traffic.Traffic;
 import io.metastore.tracing.RequestTrace;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link MemberGate} says whether this member serves such a request now.
  *   <li>{@link PermissionCheck} says whether the user may do it, unless authentication is off.
  *   <li>{@link AuditTrail} records changes and refusals.
+ *   <li>{@link Traffic} counts requests and responses while somebody measures them.
  * </ol>
  */
 public final class Caller implements Executor {
@@ -42,7 +47,8 @@ public final class Caller implements Executor {
             MemberGate gate,
             Supplier<AuthState> users,
             LeaseKeys leaseKeys,
-            Function<Executor, CompletionStage<Void>> upToDate) {
+            Function<Executor, CompletionStage<Void>> upToDate,
+            Traffic traffic) {
         /** Permits everything. */
         static final Rules NONE =
                 new Rules(
@@ -55,7 +61,7 @@ public final class Caller implements Executor {
                 Supplier<AuthState> users,
                 LeaseKeys leaseKeys,
                 Function<Executor, CompletionStage<Void>> upToDate) {
-            this(MemberGate.OPEN, users, leaseKeys, upToDate);
+            this(MemberGate.OPEN, users, leaseKeys, upToDate, new Traffic());
         }
     }
 
@@ -119,7 +125,10 @@ public final class Caller implements Executor {
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> change) {
         RequestKind kind = RequestKind.ofChange(request);
-        return trail.record(this, request, true, () -> run(kind, permission, change));
+        return counted(
+                request,
+                kind,
+                trail.record(this, request, true, () -> run(kind, permission, change)));
     }
 
     /**
@@ -134,7 +143,10 @@ public final class Caller implements Executor {
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> operation) {
         RequestKind kind = RequestKind.ofRead(request);
-        return trail.record(this, request, false, () -> run(kind, permission, operation));
+        return counted(
+                request,
+                kind,
+                trail.record(this, request, false, () -> run(kind, permission, operation)));
     }
 
     /** Runs an operation that changes nothing and is only for the role root. */
@@ -155,7 +167,39 @@ public final class Caller implements Executor {
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> read) {
         RequestKind kind = RequestKind.ofRead(request);
-        return trail.record(this, request, false, () -> read(kind, permission, read));
+        return counted(
+                request,
+                kind,
+                trail.record(this, request, false, () -> read(kind, permission, read)));
+    }
+
+    private <T> CompletionStage<T> counted(
+            Message request, RequestKind kind, CompletionStage<T> result) {
+        // A measurement does not count the request that has begun it.
+        if (isMeasured() && !(request instanceof TopRequest)) {
+            count(Activity.ofRequest(request, kind == RequestKind.WRITE));
+            result.thenAccept(
+                    response -> {
+                        if (response instanceof Message sent) {
+                            count(Activity.ofResponse(request, sent));
+                        }
+                    });
+        }
+        return result;
+    }
+
+    /** Whether it is worth calling {@link #count}. */
+    public boolean isMeasured() {
+        return origin.isKnown() && rules.traffic().isMeasured();
+    }
+
+    /**
+     * Adds to the traffic of this client. The methods that run an operation do this themselves for
+     * its request and its response.
+     */
+    public void count(Activity activity) {
+        var client = new Client(principal.user(), origin.host(), origin.address(), origin.api());
+        rules.traffic().count(client, activity);
     }
 
     private <T> CompletionStage<T> run(

@@ -34,11 +34,11 @@ public final class Callers {
     }
 
     /**
-     * Whether it matters who sends a request: because clients must sign in, or because the audit
-     * log names them.
+     * Whether it matters who sends a request: because clients must sign in, because the audit log
+     * names them, or because somebody measures the traffic.
      */
     public boolean wantOrigins() {
-        return mustSignIn() || trail.isOn();
+        return mustSignIn() || trail.isOn() || rules.traffic().isMeasured();
     }
 
     /** A client without credentials. It may do everything as long as authentication is off. */

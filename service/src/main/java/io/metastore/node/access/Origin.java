@@ -3,7 +3,7 @@ package io.metastore.node.access;
 import io.metastore.tracing.RequestTrace;
 
 /**
- * Where a request came from, for the audit log and for traces.
+ * Where a request came from, for the audit log, for traces and for measurements of the traffic.
  *
  * @param address the client's address and port, or empty if there is none
  * @param api the interface that the client used: {@code grpc}, {@code gateway} or {@code rest}
@@ -13,9 +13,16 @@ public record Origin(String address, String api, RequestTrace trace) {
     /** The member itself. */
     public static final Origin MEMBER = new Origin("", "member");
 
+    /** A client that nobody had a reason to look at when its call began. */
+    public static final Origin UNKNOWN = new Origin("", "");
+
     /** Of a request that is not traced. */
     public Origin(String address, String api) {
         this(address, api, RequestTrace.NONE);
+    }
+
+    boolean isKnown() {
+        return !api.isEmpty();
     }
 
     /** The address without the port. */

@@ -3,6 +3,8 @@ package io.metastore.node.access;
 import com.google.protobuf.Message;
 import io.metastore.api.admin.RevisionAtRequest;
 import io.metastore.api.admin.RevisionTimesRequest;
+import io.metastore.api.admin.SpaceRequest;
+import io.metastore.api.admin.TopRequest;
 import io.metastore.api.admin.UpgradeStatusRequest;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.etcdserverpb.AlarmRequest;
@@ -40,6 +42,7 @@ public enum RequestKind {
                     Map.entry(StatusRequest.class, STATUS),
                     Map.entry(VersionRequest.class, STATUS),
                     Map.entry(UpgradeStatusRequest.class, STATUS),
+                    Map.entry(TopRequest.class, STATUS),
                     Map.entry(AuthenticateRequest.class, STATUS),
                     Map.entry(AuthStatusRequest.class, REPAIR),
                     Map.entry(AlarmRequest.class, REPAIR),
@@ -52,6 +55,7 @@ public enum RequestKind {
                     Map.entry(MemberRemoveRequest.class, REPAIR),
                     Map.entry(MemberUpdateRequest.class, REPAIR),
                     Map.entry(MemberPromoteRequest.class, REPAIR),
+                    Map.entry(SpaceRequest.class, LOCAL_READ),
                     // Their reads ask for more unless they are serializable.
                     Map.entry(RevisionAtRequest.class, LOCAL_READ),
                     Map.entry(RevisionTimesRequest.class, LOCAL_READ),

@@ -4,10 +4,13 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.WatchCancelReason;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
+import io.metastore.api.mvccpb.Event;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.runtime.Failures;
+import io.metastore.node.traffic.Activity;
 import io.metastore.watch.WatchPermission;
 import io.metastore.watch.WatchStream;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -79,11 +82,22 @@ public final class WatchAccess {
         if (caller == null) {
             return range -> reason(Failures.cause(failure));
         }
-        Caller established = caller.established();
-        return range -> {
-            EtcdError refusal = established.refusal(check -> check.read(range));
+        return new Watching(caller.established());
+    }
+
+    private record Watching(Caller caller) implements WatchPermission {
+        @Override
+        public @Nullable String refusal(KeyRange range) {
+            EtcdError refusal = caller.refusal(check -> check.read(range));
             return refusal == null ? null : WatchCancelReason.of(refusal);
-        };
+        }
+
+        @Override
+        public void shown(List<Event> events) {
+            if (!events.isEmpty() && caller.isMeasured()) {
+                caller.count(Activity.ofEvents(events));
+            }
+        }
     }
 
     private static String reason(Throwable failure) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.mvcc.HistoryReader;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.access.Caller;
+import io.metastore.node.traffic.Target;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
@@ -37,6 +38,7 @@ public final class BrowseService {
     public CompletionStage<Level> children(LevelRequest request, Caller caller) {
         KeyRange range = KeyRange.ofPrefix(request.prefix());
         return reader.read(
+                Target.ofPrefix(request.prefix()),
                 request.at().serializable(),
                 caller,
                 (txn, room) ->
@@ -47,6 +49,7 @@ public final class BrowseService {
     public CompletionStage<KeyCount> count(CountRequest request, Caller caller) {
         KeyRange range = KeyRange.of(request.key(), request.rangeEnd());
         return reader.read(
+                Target.of(request.key(), request.rangeEnd()),
                 request.at().serializable(),
                 caller,
                 (txn, room) ->
@@ -57,6 +60,7 @@ public final class BrowseService {
     /** The changes of one key, newest first. */
     public CompletionStage<KeyHistory> history(KeyHistoryRequest request, Caller caller) {
         return reader.read(
+                Target.ofKey(request.key()),
                 request.serializable(),
                 caller,
                 (txn, room) -> {
@@ -72,6 +76,7 @@ public final class BrowseService {
     public CompletionStage<Changes> changesOf(ChangesRequest request, Caller caller) {
         KeyRange range = KeyRange.ofPrefix(request.prefix());
         return reader.read(
+                Target.ofPrefix(request.prefix()),
                 request.serializable(),
                 caller,
                 (txn, room) -> {
@@ -88,6 +93,7 @@ public final class BrowseService {
                 caller,
                 () ->
                         reader.read(
+                                Target.ofPrefix(request.prefix()),
                                 request.at().serializable(),
                                 caller,
                                 (txn, room) ->
@@ -103,6 +109,7 @@ public final class BrowseService {
     public CompletionStage<Restored> restore(RestoreRequest request, Caller caller) {
         CompletionStage<Differences> differences =
                 reader.read(
+                        Target.of(request.key(), request.rangeEnd()),
                         false,
                         caller,
                         (txn, room) -> {

@@ -10,11 +10,14 @@ import io.metastore.node.kv.ResponseBuilder;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.node.runtime.Failures;
+import io.metastore.node.traffic.Activity;
+import io.metastore.node.traffic.Target;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the applied state on the threads for browsing. Any thread. */
 public final class StateReader {
@@ -50,6 +53,47 @@ public final class StateReader {
                 .thenCompose(
                         point -> answers.buildLarge(room -> read(work, room), caller.executor()))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(shown(failure)));
+    }
+
+    /**
+     * The same for a request that its caller does not count by itself, because it is no message.
+     *
+     * @param target the keys that it is about; null for none
+     */
+    public <T> CompletionStage<T> read(
+            @Nullable Target target,
+            boolean serializable,
+            Caller caller,
+            BiFunction<ReadTxn, AnswerRoom, T> work) {
+        if (!caller.isMeasured()) {
+            return read(serializable, caller, work);
+        }
+        caller.count(Activity.ofRead(target));
+        return read(
+                serializable,
+                caller,
+                (txn, room) -> {
+                    var shown = new ShownBytes(room);
+                    T result = work.apply(txn, shown);
+                    caller.count(Activity.ofResult(target, shown.bytes));
+                    return result;
+                });
+    }
+
+    /** Tells the size of a result from the memory that its parts reserve. */
+    private static final class ShownBytes implements AnswerRoom {
+        private final AnswerRoom room;
+        private long bytes;
+
+        ShownBytes(AnswerRoom room) {
+            this.room = room;
+        }
+
+        @Override
+        public void take(long reserved) {
+            room.take(reserved);
+            bytes += Math.max(0, reserved - VERSION_BYTES);
+        }
     }
 
     private CompletionStage<Void> ready(boolean serializable, Caller caller) {

@@ -118,7 +118,10 @@ public final class KvService {
                 check -> check.range(request),
                 () ->
                         CompletableFuture.completedFuture(
-                                reader.open(request, limits.requestBytesMax())));
+                                new CountedPieces(
+                                        reader.open(request, limits.requestBytesMax()),
+                                        request,
+                                        caller)));
     }
 
     /** Fails with what the check throws. */

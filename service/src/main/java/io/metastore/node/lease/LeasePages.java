@@ -41,7 +41,7 @@ public final class LeasePages {
      */
     public CompletionStage<LeasePage> read(LeasePageRequest request, Caller caller) {
         return reader.read(
-                false, caller, (txn, room) -> page(request, caller, txn.revision(), room));
+                null, false, caller, (txn, room) -> page(request, caller, txn.revision(), room));
     }
 
     private LeasePage page(

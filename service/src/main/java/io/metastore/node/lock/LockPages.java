@@ -33,12 +33,13 @@ public final class LockPages {
      * EtcdException}.
      */
     public CompletionStage<LockPage> read(LockPageRequest request, Caller caller) {
-        return reader.read(false, caller, (txn, room) -> page(request, caller, txn));
+        return reader.read(null, false, caller, (txn, room) -> page(request, caller, txn));
     }
 
     /** Reads the queue of one name. The page is empty if there is none. */
     public CompletionStage<LockPage> read(ByteString name, Caller caller) {
         return reader.read(
+                null,
                 false,
                 caller,
                 (txn, room) -> {

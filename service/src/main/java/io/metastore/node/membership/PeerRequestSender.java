@@ -2,6 +2,8 @@ package io.metastore.node.membership;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
+import io.metastore.api.admin.TopRequest;
+import io.metastore.api.admin.TopResponse;
 import io.metastore.peer.DefragmentationRequest;
 import io.metastore.peer.HistoryHashRequest;
 import io.metastore.peer.HistoryHashResponse;
@@ -27,6 +29,9 @@ import java.util.concurrent.CompletionStage;
 public final class PeerRequestSender {
     /** Time that a member has for a response that it need not compute. */
     static final long RESPONSE_MILLIS_MAX = 1000;
+
+    /** What every release responds to a request that it does not know. */
+    public static final String UNKNOWN_REQUEST = "this version does not know the request";
 
     private final Consensus consensus;
 
@@ -121,6 +126,20 @@ public final class PeerRequestSender {
                 PeerRequest.newBuilder().setRepair(request),
                 RepairResponse.parser(),
                 RepairInquiry.RESPONSE_MILLIS_MAX);
+    }
+
+    /** Lets a member count its traffic for the interval of the request. */
+    public CompletionStage<TopResponse> top(long memberId, TopRequest request, long timeoutMillis) {
+        return send(
+                memberId,
+                PeerRequest.newBuilder().setTop(request),
+                TopResponse.parser(),
+                timeoutMillis);
+    }
+
+    /** Whether a request failed because the program of the member is too old for it. */
+    public static boolean isUnknownRequest(Throwable failure) {
+        return String.valueOf(failure.getMessage()).contains(UNKNOWN_REQUEST);
     }
 
     private <T> CompletionStage<T> send(

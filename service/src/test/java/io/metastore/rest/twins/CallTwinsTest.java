@@ -23,6 +23,8 @@ final class CallTwinsTest {
                     entry("GET /api/v1/changes", "lists the changes between two revisions"),
                     entry("GET /api/v1/revision", "tells which revision was current at a time"),
                     entry("GET /api/v1/time", "joins two calls of Admin: times and revisions"),
+                    entry("GET /api/v1/top", "measures the traffic, as Admin.Top does"),
+                    entry("GET /api/v1/top/space", "adds up sizes, as Admin.TopSpace does"),
                     entry("GET /api/v1/find", "searches for text"),
                     entry("GET /api/v1/restore", "shows what restoring would change"),
                     entry("POST /api/v1/restore", "puts keys back to an earlier revision"),

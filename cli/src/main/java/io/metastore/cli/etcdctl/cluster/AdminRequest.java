@@ -24,19 +24,31 @@ import java.util.stream.Stream;
  * A request to {@code metastore.v1.Admin}. During an upgrade, only some members have that service,
  * so the request goes to the other endpoints and members until one serves it. Sent once.
  */
-final class AdminRequest<T> {
+public final class AdminRequest<T> {
     private static final String OLD = "runs a program of level 0";
     private static final String START =
             "To start an upgrade, restart the members with the new program, one after another.";
 
     private final Invocation call;
     private final Function<AdminBlockingStub, T> request;
+    private final boolean aboutLevels;
     private final List<String> oldEndpoints = new ArrayList<>();
     private final List<String> reasons = new ArrayList<>();
 
     AdminRequest(Invocation call, Function<AdminBlockingStub, T> request) {
+        this(call, request, true);
+    }
+
+    private AdminRequest(
+            Invocation call, Function<AdminBlockingStub, T> request, boolean aboutLevels) {
         this.call = call;
         this.request = request;
+        this.aboutLevels = aboutLevels;
+    }
+
+    /** Sends a request that some programs with the service do not know either. */
+    public static <T> T sendNew(Invocation call, Function<AdminBlockingStub, T> request) {
+        return new AdminRequest<>(call, request, false).send();
     }
 
     T send() {
@@ -78,10 +90,11 @@ final class AdminRequest<T> {
             return Optional.of(request.apply(member.stub(AdminGrpc::newBlockingStub)));
         } catch (StatusRuntimeException e) {
             requireOtherMayServe(e);
-            if (isOld(e)) {
+            if (isOld(e) && aboutLevels) {
                 oldEndpoints.add(endpoint);
             }
-            reasons.add(endpoint + " " + (isOld(e) ? OLD : "is a learner"));
+            String old = aboutLevels ? OLD : "runs etcd or an older program";
+            reasons.add(endpoint + " " + (isOld(e) ? old : "is a learner"));
             return Optional.empty();
         }
     }

@@ -1,0 +1,57 @@
+package io.metastore.cli.etcdctl.top;
+
+import io.metastore.cli.etcdctl.flags.Terminal;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A terminal that shows one view in place of the last. It changes no mode of the terminal, so
+ * nothing needs to be restored after Ctrl-C, and the last view stays.
+ */
+record Screen(int rows, int columns) {
+    private static final Screen USUAL = new Screen(24, 80);
+    private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3}) ([1-9]\\d{0,3})");
+
+    private static final String HOME = "\u001b[H";
+    private static final String ERASE_REST_OF_LINE = "\u001b[K";
+    private static final String ERASE_BELOW = "\u001b[J";
+
+    /** Java cannot tell the size of a terminal. */
+    static Screen ofTerminal() {
+        var stty =
+                new ProcessBuilder("stty", "size")
+                        .redirectInput(ProcessBuilder.Redirect.INHERIT)
+                        .redirectError(ProcessBuilder.Redirect.DISCARD);
+        try (var output = stty.start().getInputStream()) {
+            String text = new String(output.readAllBytes(), StandardCharsets.UTF_8);
+            Matcher size = SIZE.matcher(text.strip());
+            return size.matches()
+                    ? new Screen(Integer.parseInt(size.group(1)), Integer.parseInt(size.group(2)))
+                    : USUAL;
+        } catch (IOException noSuchProgram) {
+            return USUAL;
+        }
+    }
+
+    /**
+     * @param view returns escaped lines for a height
+     */
+    void show(IntFunction<List<String>> view, Terminal terminal) {
+        var text = new StringBuilder(HOME);
+        // The last row is for the cursor.
+        view.apply(rows - 1).stream()
+                .limit(rows - 1)
+                .forEach(line -> text.append(cut(line)).append(ERASE_REST_OF_LINE).append('\n'));
+        terminal.print(text.append(ERASE_BELOW).toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String cut(String line) {
+        return line.codePointCount(0, line.length()) < columns
+                ? line
+                : line.substring(0, line.offsetByCodePoints(0, Math.max(0, columns - 2))) + "…";
+    }
+}

@@ -1,0 +1,79 @@
+package io.metastore.cli.etcdctl.top;
+
+import io.metastore.api.admin.PrefixSpace;
+import io.metastore.api.admin.Space;
+import io.metastore.api.admin.SpaceResponse;
+import io.metastore.cli.etcdctl.output.Answer;
+import io.metastore.cli.etcdctl.output.GoJson;
+import io.metastore.cli.etcdctl.output.Lines;
+import io.metastore.cli.tool.ByteSize;
+import io.metastore.cli.tool.TextTable;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The prefixes that take the most space. Its JSON has the fields of the HTTP interface. */
+record SpaceAnswer(SpaceResponse message) implements Answer {
+    @Override
+    public void simple(Lines lines) {
+        table().forEach(row -> lines.line(Cells.line(row)));
+        if (message.getApproximate()) {
+            lines.line(Cells.APPROXIMATE);
+        }
+    }
+
+    @Override
+    public List<List<String>> table() {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("KEYS", "LIVE", "VERSIONS", "HISTORY", "PREFIX"));
+        for (PrefixSpace row : message.getPrefixesList()) {
+            rows.add(row(row.getSpace(), Cells.prefix(row.getPrefix())));
+        }
+        rows.add(row(message.getTotal(), "(all, at revision " + message.getRevision() + ")"));
+        return rows;
+    }
+
+    @Override
+    public String tableText() {
+        return TextTable.of(table(), false) + (message.getApproximate() ? Cells.APPROXIMATE : "");
+    }
+
+    private static List<String> row(Space space, String name) {
+        return List.of(
+                Cells.count(space.getKeys()),
+                ByteSize.text(space.getLiveBytes()),
+                Cells.count(space.getVersions()),
+                ByteSize.text(space.getHistoryBytes()),
+                name);
+    }
+
+    @Override
+    public String json(boolean hex) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("complete", message.getComplete());
+        fields.put("approximate", message.getApproximate());
+        fields.put("revision", message.getRevision());
+        fields.put("readBytes", message.getReadBytes());
+        fields.put("total", fields(message.getTotal()));
+        fields.put(
+                "prefixes", message.getPrefixesList().stream().map(SpaceAnswer::prefix).toList());
+        return GoJson.readableLine(fields);
+    }
+
+    private static Map<String, Object> prefix(PrefixSpace row) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("prefix", row.getPrefix());
+        fields.put("space", fields(row.getSpace()));
+        return fields;
+    }
+
+    private static Map<String, Object> fields(Space space) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("keys", space.getKeys());
+        fields.put("liveBytes", space.getLiveBytes());
+        fields.put("versions", space.getVersions());
+        fields.put("historyBytes", space.getHistoryBytes());
+        return fields;
+    }
+}

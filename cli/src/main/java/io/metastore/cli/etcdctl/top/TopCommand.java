@@ -1,0 +1,182 @@
+package io.metastore.cli.etcdctl.top;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.AdminGrpc.AdminBlockingStub;
+import io.metastore.api.admin.SpaceRequest;
+import io.metastore.api.admin.SpaceResponse;
+import io.metastore.api.admin.TopRequest;
+import io.metastore.cli.etcdctl.cluster.AdminRequest;
+import io.metastore.cli.etcdctl.command.Command;
+import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.command.RpcErrors;
+import io.metastore.cli.etcdctl.flags.Arguments;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
+import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.etcdctl.flags.Numbers;
+import io.metastore.cli.tool.ByteSize;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+
+/** Shows the busiest clients, prefixes and keys, or the prefixes that take the most space. */
+public final class TopCommand {
+    public static final String NAME = "top";
+
+    private static final int ROWS_MAX = 100;
+    private static final Duration INTERVAL_MIN = Duration.ofMillis(100);
+    private static final Duration INTERVAL_MAX = Duration.ofMinutes(1);
+
+    /** How long a member reads for one request, or waits for a silent member. */
+    private static final Duration MEMBER_TIME = Duration.ofSeconds(2);
+
+    private static final List<String> ORDERS =
+            List.of("share", "requests", "writes", "bytes", "events");
+
+    /** Another connection or a new token may help. */
+    private static final Set<Status.Code> PASSING =
+            Set.of(
+                    Status.Code.UNAVAILABLE,
+                    Status.Code.DEADLINE_EXCEEDED,
+                    Status.Code.UNAUTHENTICATED,
+                    Status.Code.RESOURCE_EXHAUSTED);
+
+    private static final String DETAILS =
+            """
+            All members count for an interval, and only while somebody asks. The view is renewed until Ctrl-C.
+            First come the rows with the largest share of all requests, bytes or watch events. A key with * is
+            a list, a deletion or a watch of a range. Keys of Kubernetes are grouped by resource.
+            With a prefix or a key, it shows who uses those keys. With --client, it shows what that client does.
+            With authentication, it needs the role root.""";
+
+    private TopCommand() {}
+
+    public static Command command() {
+        return Command.of(
+                        NAME,
+                        "[prefix]",
+                        "Shows the busiest clients, prefixes and keys of the cluster.",
+                        TopCommand::run)
+                .explained(DETAILS)
+                .with(
+                        Flag.bool("once", "Measure one interval and end."),
+                        Flag.duration("interval", "3s", "How long to count, at most 1m."),
+                        Flag.text("client", "", "Count only this user, address or address:port."),
+                        Flag.text("sort", "share", "Order: " + String.join(", ", ORDERS) + "."),
+                        Flag.integer("limit", 10, "Rows of each list, at most 100."),
+                        Flag.bool(
+                                "space",
+                                "Show the prefixes that take the most space instead, with live"
+                                        + " data and history apart."))
+                .examples(
+                        "top",
+                        "top /registry/pods/",
+                        "top --client 10.0.0.7 --sort bytes",
+                        "top --once -w json",
+                        "top --space");
+    }
+
+    private static int run(Invocation call) {
+        Arguments given = call.arguments();
+        List<String> words = given.words(count -> count <= 1, "at most one prefix is allowed");
+        ByteString prefix = Numbers.bytes(words.isEmpty() ? "" : words.get(0));
+        call.output().requireOneOf("simple", "table", "json", "protobuf");
+        long limit = given.number("limit");
+        if (limit < 1 || limit > ROWS_MAX) {
+            throw CommandFailure.arguments("--limit must be between 1 and " + ROWS_MAX);
+        }
+        if (given.isOn("space")) {
+            space(call, SpaceRequest.newBuilder().setPrefix(prefix).setLimit((int) limit).build());
+            return ExitCodes.OK;
+        }
+        TopRequest request = request(given).setPrefix(prefix).setLimit((int) limit).build();
+        if (given.isOn("once")) {
+            call.print(measure(call, request));
+        } else {
+            follow(call, request);
+        }
+        return ExitCodes.OK;
+    }
+
+    private static TopRequest.Builder request(Arguments given) {
+        Duration interval = given.duration("interval");
+        if (interval.compareTo(INTERVAL_MIN) < 0 || interval.compareTo(INTERVAL_MAX) > 0) {
+            throw CommandFailure.arguments("--interval must be between 100ms and 1m");
+        }
+        String order = given.text("sort");
+        if (!ORDERS.contains(order)) {
+            throw CommandFailure.arguments("--sort must be one of " + String.join(", ", ORDERS));
+        }
+        return TopRequest.newBuilder()
+                .setIntervalMillis((int) interval.toMillis())
+                .setOrder(TopRequest.Order.valueOf(order.toUpperCase(Locale.ROOT)))
+                .setClient(given.text("client"));
+    }
+
+    /** Ends when nobody reads the output. Once it has shown something, it outlasts restarts. */
+    private static void follow(Invocation call, TopRequest request) {
+        boolean live = call.terminal().interaction().reads() && call.output().isSimple();
+        if (live) {
+            call.terminal().note("Counting for " + call.arguments().text("interval") + "...");
+        }
+        boolean shown = false;
+        while (!call.terminal().out().checkError()) {
+            try {
+                TopAnswer answer = measure(call, request);
+                if (live) {
+                    Screen.ofTerminal().show(answer.text()::lines, call.terminal());
+                } else {
+                    call.print(answer);
+                }
+                shown = true;
+            } catch (StatusRuntimeException e) {
+                if (!shown || !PASSING.contains(e.getStatus().getCode())) {
+                    throw e;
+                }
+                call.terminal().note("no new figures, trying again: " + RpcErrors.message(e));
+                call.disconnect();
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(request.getIntervalMillis()));
+            }
+        }
+    }
+
+    private static TopAnswer measure(Invocation call, TopRequest request) {
+        Duration takes = MEMBER_TIME.plusMillis(request.getIntervalMillis());
+        return new TopAnswer(send(call, takes, admin -> admin.top(request)));
+    }
+
+    private static void space(Invocation call, SpaceRequest request) {
+        for (String flag : List.of("interval", "client", "sort")) {
+            if (call.arguments().isGiven(flag)) {
+                throw CommandFailure.arguments("--" + flag + " cannot be combined with --space");
+            }
+        }
+        SpaceResponse space = send(call, MEMBER_TIME, admin -> admin.topSpace(request));
+        while (!space.getComplete()) {
+            call.terminal()
+                    .prompt("\rRead %8s so far".formatted(ByteSize.text(space.getReadBytes())));
+            space = send(call, MEMBER_TIME, admin -> admin.topSpace(request));
+            if (space.getComplete()) {
+                call.terminal().prompt("\n");
+            }
+        }
+        call.print(new SpaceAnswer(space));
+    }
+
+    /**
+     * @param takes what the request needs in addition to the timeout of commands
+     */
+    private static <T> T send(
+            Invocation call, Duration takes, Function<AdminBlockingStub, T> request) {
+        long millis = call.arguments().duration("command-timeout").plus(takes).toMillis();
+        return AdminRequest.sendNew(
+                call,
+                admin -> request.apply(admin.withDeadlineAfter(millis, TimeUnit.MILLISECONDS)));
+    }
+}

@@ -1,0 +1,222 @@
+package io.metastore.cli.etcdctl;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.metastore.api.EtcdError;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.Load;
+import io.metastore.api.admin.MemberLoad;
+import io.metastore.api.admin.MemberLoad.State;
+import io.metastore.api.admin.PrefixSpace;
+import io.metastore.api.admin.Space;
+import io.metastore.api.admin.SpaceRequest;
+import io.metastore.api.admin.SpaceResponse;
+import io.metastore.api.admin.TopRequest;
+import io.metastore.api.admin.TopResponse;
+import io.metastore.api.admin.TopRow;
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.api.etcdserverpb.MemberListResponse;
+import io.metastore.api.etcdserverpb.StatusResponse;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class TopCommandTest {
+    private static final Load WRITER = load(1200, 1200, 90_000);
+    private static final Load LISTER = load(1, 0, 12_000_000);
+    private static final Load BOTH = load(1201, 1200, 12_090_000);
+
+    private static final TopResponse TOP =
+            TopResponse.newBuilder()
+                    .setIntervalMillis(3000)
+                    .setTotal(BOTH)
+                    .addMembers(member(1, State.COUNTED).setLoad(BOTH))
+                    .addMembers(member(2, State.UNSUPPORTED))
+                    .addMembers(member(3, State.UNREACHABLE))
+                    .addClients(client("10.0.0.7", "", BOTH))
+                    .addConnections(client("10.0.0.7:1", "grpc", WRITER))
+                    .addConnections(client("10.0.0.7:2", "rest", LISTER))
+                    .addPrefixes(key("/jobs/", WRITER))
+                    .addPrefixes(key("", LISTER))
+                    .addKeys(key("/jobs/\u001b[2J\n", WRITER))
+                    .addKeys(key("", LISTER).setRange(true))
+                    .build();
+
+    private final Admin admin = new Admin();
+    private final CannedServer server = new CannedServer(admin);
+    private final EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();
+
+    private static final class Admin extends AdminGrpc.AdminImplBase {
+        final List<TopRequest> requests = new CopyOnWriteArrayList<>();
+        final Queue<Status> outcomes = new ConcurrentLinkedQueue<>();
+        final AtomicInteger rounds = new AtomicInteger();
+
+        @Override
+        public void top(TopRequest request, StreamObserver<TopResponse> to) {
+            requests.add(request);
+            Status outcome = outcomes.poll();
+            if (outcome == null || outcome.isOk()) {
+                to.onNext(TOP);
+                to.onCompleted();
+            } else {
+                to.onError(outcome.asRuntimeException());
+            }
+        }
+
+        @Override
+        public void topSpace(SpaceRequest request, StreamObserver<SpaceResponse> to) {
+            int round = rounds.incrementAndGet();
+            var space = Space.newBuilder().setKeys(round).setLiveBytes(2000).setVersions(5000);
+            space.setHistoryBytes(7_000_000);
+            to.onNext(
+                    SpaceResponse.newBuilder()
+                            .setComplete(round == 3)
+                            .setRevision(42)
+                            .setTotal(space)
+                            .addPrefixes(
+                                    PrefixSpace.newBuilder()
+                                            .setPrefix(request.getPrefix())
+                                            .setSpace(space))
+                            .build());
+            to.onCompleted();
+        }
+    }
+
+    private static Load load(double requests, double writes, double bytes) {
+        return Load.newBuilder().setRequests(requests).setWrites(writes).setBytes(bytes).build();
+    }
+
+    private static MemberLoad.Builder member(int id, State state) {
+        return MemberLoad.newBuilder().setId(id).setName("m" + id).setState(state);
+    }
+
+    private static TopRow.Builder client(String address, String api, Load load) {
+        return TopRow.newBuilder().setUser("alice").setAddress(address).setApi(api).setLoad(load);
+    }
+
+    private static TopRow.Builder key(String key, Load load) {
+        return TopRow.newBuilder().setKey(copyFromUtf8(key)).setLoad(load);
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    @Test
+    void one_interval_is_shown_with_escaped_keys_and_the_missing_members() {
+        assertThat(script.run("top", "--once", "/jobs/", "--client=alice", "--sort=bytes"))
+                .isZero();
+
+        assertThat(script.out())
+                .isEqualTo(
+                        """
+                        Per second: 1,201 requests, 1,200 writes, 12 MB, 0 events
+                        Requests by member: m1 1,201
+                        Not counted: m2 runs an older program
+                        Not counted: m3 does not respond
+
+                        REQUESTS/S   WRITES/S    BYTES/S   EVENTS/S  CLIENT
+                             1,201      1,200      12 MB          0  alice at 10.0.0.7
+                             1,200      1,200      90 kB          0    10.0.0.7:1 grpc
+                               1.0          0      12 MB          0    10.0.0.7:2 rest
+
+                        REQUESTS/S   WRITES/S    BYTES/S   EVENTS/S  PREFIX
+                             1,200      1,200      90 kB          0  /jobs/
+                               1.0          0      12 MB          0  (top level)
+
+                        REQUESTS/S   WRITES/S    BYTES/S   EVENTS/S  KEY
+                             1,200      1,200      90 kB          0  /jobs/\\x1b[2J\\n
+                               1.0          0      12 MB          0  *
+                        """);
+        assertThat(admin.requests)
+                .containsExactly(
+                        TopRequest.newBuilder()
+                                .setIntervalMillis(3000)
+                                .setLimit(10)
+                                .setOrder(TopRequest.Order.BYTES)
+                                .setPrefix(copyFromUtf8("/jobs/"))
+                                .setClient("alice")
+                                .build());
+    }
+
+    @Test
+    void json_has_the_fields_of_the_http_interface() {
+        assertThat(script.run("top", "--once", "-w", "json")).isZero();
+
+        assertThat(script.out())
+                .hasLineCount(1)
+                .contains("{\"id\":\"2\",\"name\":\"m2\",\"state\":\"unsupported\"}")
+                .contains("{\"key\":\"/jobs/\\u001b[2J\\n\",\"range\":false,")
+                .contains(
+                        "{\"user\":\"alice\",\"address\":\"10.0.0.7:2\",\"api\":\"rest\",\"load\":"
+                                + "{\"requests\":1.00,\"writes\":0.00,\"bytes\":12000000.00,");
+    }
+
+    @Test
+    void the_live_view_is_renewed_in_place_and_outlasts_a_restart() {
+        admin.outcomes.addAll(
+                List.of(
+                        Status.OK,
+                        Status.UNAVAILABLE,
+                        Status.OK,
+                        EtcdError.PERMISSION_DENIED.toStatus()));
+        EtcdctlRun person = new EtcdctlRun(server.endpoint()).forPeople();
+
+        assertThat(person.run("top", "--interval=100ms")).isEqualTo(1);
+
+        assertThat(person.out().split("\u001b\\[HPer second", -1)).hasSize(3);
+        assertThat(person.out()).doesNotContain("\u001b[2J");
+        assertThat(person.err()).contains("trying again", "needs a user with the role root");
+    }
+
+    @Test
+    void the_space_is_asked_for_until_it_is_complete() {
+        assertThat(script.run("top", "--space", "/jobs/")).isZero();
+
+        assertThat(script.out())
+                .isEqualTo(
+                        """
+                              KEYS       LIVE   VERSIONS    HISTORY  PREFIX
+                                 3     2.0 kB      5,000     7.0 MB  /jobs/
+                                 3     2.0 kB      5,000     7.0 MB  (all, at revision 42)
+                        """);
+    }
+
+    @Test
+    void a_member_with_an_older_program_leads_to_one_that_can_count() {
+        try (var old = new CannedServer(new AdminGrpc.AdminImplBase() {})) {
+            var run = new EtcdctlRun(old.endpoint()).asMetastore();
+            old.reply("Maintenance/Status", StatusResponse.getDefaultInstance());
+            server.reply("Maintenance/Status", StatusResponse.getDefaultInstance());
+            old.reply("Cluster/MemberList", MemberListResponse.getDefaultInstance());
+            assertThat(run.run("top", "--once")).isEqualTo(1);
+            assertThat(run.err()).contains("runs etcd or an older program");
+
+            var other = Member.newBuilder().addClientURLs("http://" + server.endpoint());
+            old.reply(
+                    "Cluster/MemberList",
+                    MemberListResponse.newBuilder().addMembers(other).build());
+
+            assertThat(run.run("top", "--once")).as(run.err()).isZero();
+        }
+    }
+
+    @Test
+    void a_wrong_flag_is_named_and_nothing_is_sent() {
+        for (String flag : List.of("--interval=2m", "--limit=0", "--sort=size")) {
+            assertThat(script.run("top", flag)).isNotZero();
+            assertThat(script.err()).contains(flag.substring(0, flag.indexOf('=')) + " must be");
+        }
+        assertThat(script.run("top", "--space", "--client=alice")).isNotZero();
+        assertThat(admin.requests).isEmpty();
+        assertThat(admin.rounds).hasValue(0);
+    }
+}

@@ -1,0 +1,144 @@
+package io.metastore.node.top;
+
+import io.metastore.api.EtcdError;
+import io.metastore.api.admin.MemberLoad;
+import io.metastore.api.admin.MemberLoad.State;
+import io.metastore.api.admin.TopRequest;
+import io.metastore.api.admin.TopResponse;
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.auth.PermissionCheck;
+import io.metastore.node.access.Caller;
+import io.metastore.node.membership.ClusterView;
+import io.metastore.node.membership.PeerRequestSender;
+import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.node.traffic.Measurement;
+import io.metastore.node.traffic.Traffic;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
+
+/**
+ * Lets all members count their traffic for an interval, and adds up what they report. It needs
+ * neither a leader nor a majority. Any thread.
+ */
+public final class TopService {
+    /** The time that another member has beyond the interval. */
+    private static final long RESPONSE_MILLIS_MAX = 2_000;
+
+    /** More than anybody may ask for, because rows that are small on each member may add up. */
+    private static final int REPORTED_ROWS_MAX = 128;
+
+    private final Traffic traffic;
+    private final ClusterView cluster;
+    private final PeerRequestSender peers;
+    private final TaskScheduler timer;
+    private final LongAdder rejected = new LongAdder();
+
+    public TopService(
+            Traffic traffic, ClusterView cluster, PeerRequestSender peers, TaskScheduler timer) {
+        this.traffic = traffic;
+        this.cluster = cluster;
+        this.peers = peers;
+        this.timer = timer;
+    }
+
+    /**
+     * Completes after the interval. Fails with an {@code InvalidInputException} for a request
+     * beyond {@link TopLimits}, and with TOO_MANY_REQUESTS if this member runs too many.
+     */
+    public CompletionStage<TopResponse> top(TopRequest request, Caller caller) {
+        return caller.reading(request, PermissionCheck::root, () -> askAll(request, caller));
+    }
+
+    /** Counts the traffic of this member. The only member in the response tells its state. */
+    public CompletionStage<TopResponse> measure(TopRequest request) {
+        return begin(request).orElseGet(() -> CompletableFuture.completedFuture(only(State.BUSY)));
+    }
+
+    /** The measurements that run on this member. */
+    public long running() {
+        return traffic.measurements();
+    }
+
+    /** Measurements that were rejected because too many others ran. */
+    public long rejected() {
+        return rejected.sum();
+    }
+
+    private CompletionStage<TopResponse> askAll(TopRequest request, Caller caller) {
+        int limit = TopLimits.rows(request.getLimit());
+        int millis = TopLimits.intervalMillis(request.getIntervalMillis());
+        var own = begin(request).orElseThrow(EtcdError.TOO_MANY_REQUESTS::exception);
+        List<Member> members = cluster.members();
+        List<CompletableFuture<TopResponse>> reports = new ArrayList<>();
+        for (Member member : members) {
+            reports.add(member.getID() == cluster.self() ? own : ask(member, request, millis));
+        }
+        return CompletableFuture.allOf(reports.toArray(CompletableFuture[]::new))
+                .thenApplyAsync(
+                        done -> {
+                            var all = reports.stream().map(CompletableFuture::join).toList();
+                            return Ranking.of(all, request.getOrder(), limit)
+                                    .setIntervalMillis(millis)
+                                    .addAllMembers(named(members, all))
+                                    .build();
+                        },
+                        caller.executor());
+    }
+
+    private CompletableFuture<TopResponse> ask(Member member, TopRequest request, int millis) {
+        return peers.top(member.getID(), request, millis + RESPONSE_MILLIS_MAX)
+                .exceptionally(
+                        failure ->
+                                only(
+                                        PeerRequestSender.isUnknownRequest(failure)
+                                                ? State.UNSUPPORTED
+                                                : State.UNREACHABLE))
+                .toCompletableFuture();
+    }
+
+    private static List<MemberLoad> named(List<Member> members, List<TopResponse> reports) {
+        return IntStream.range(0, members.size())
+                .mapToObj(
+                        i ->
+                                reports.get(i).getMembers(0).toBuilder()
+                                        .setId(members.get(i).getID())
+                                        .setName(members.get(i).getName())
+                                        .build())
+                .toList();
+    }
+
+    private Optional<CompletableFuture<TopResponse>> begin(TopRequest request) {
+        int millis = TopLimits.intervalMillis(request.getIntervalMillis());
+        Optional<Measurement> begun = traffic.begin(request);
+        if (begun.isEmpty()) {
+            rejected.increment();
+            return Optional.empty();
+        }
+        long startNanos = timer.nanoTime();
+        var over = new CompletableFuture<Measurement>();
+        timer.after(millis, () -> over.complete(begun.get()));
+        return Optional.of(over.thenApply(measurement -> end(measurement, request, startNanos)));
+    }
+
+    private TopResponse end(Measurement measurement, TopRequest request, long startNanos) {
+        traffic.end(measurement);
+        // The timer of a busy member is late.
+        TopResponse all = measurement.result((timer.nanoTime() - startNanos) / 1e9);
+        boolean cut =
+                IntStream.of(all.getConnectionsCount(), all.getKeysCount())
+                        .anyMatch(rows -> rows > REPORTED_ROWS_MAX);
+        return Ranking.of(List.of(all), request.getOrder(), REPORTED_ROWS_MAX)
+                .setApproximate(all.getApproximate() || cut)
+                .addMembers(MemberLoad.newBuilder().setState(State.COUNTED).setLoad(all.getTotal()))
+                .build();
+    }
+
+    private static TopResponse only(State state) {
+        return TopResponse.newBuilder().addMembers(MemberLoad.newBuilder().setState(state)).build();
+    }
+}

@@ -1,0 +1,146 @@
+package io.metastore.node.traffic;
+
+import com.google.protobuf.Message;
+import io.metastore.api.etcdserverpb.Compare;
+import io.metastore.api.etcdserverpb.DeleteRangeRequest;
+import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.metastore.api.etcdserverpb.PutRequest;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.RequestOp;
+import io.metastore.api.etcdserverpb.ResponseOp;
+import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.etcdserverpb.TxnResponse;
+import io.metastore.api.etcdserverpb.WatchCreateRequest;
+import io.metastore.api.mvccpb.Event;
+import io.metastore.command.IdentifiedAnswer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request, a response or some events, as a whole and for each key. A request counts when it
+ * begins, so that one which takes longer than a measurement is seen too.
+ */
+public final class Activity {
+    private final Map<Target, Amount> parts = new HashMap<>();
+    private Amount whole;
+
+    private Activity(Amount whole) {
+        this.whole = whole;
+    }
+
+    /** A txn is one request for each key that it names, in any branch. */
+    public static Activity ofRequest(Message request, boolean changes) {
+        // A keepalive goes through the log like any write.
+        boolean writes = changes || request instanceof LeaseKeepAliveRequest;
+        var activity = new Activity(Amount.ofRequest(writes, request.getSerializedSize()));
+        activity.addRequest(request);
+        return activity;
+    }
+
+    public static Activity ofResponse(Message request, Message response) {
+        Message sent = response instanceof IdentifiedAnswer named ? named.getAnswer() : response;
+        var activity = new Activity(Amount.ofBytes(sent.getSerializedSize()));
+        activity.addResponse(request, sent);
+        return activity;
+    }
+
+    /**
+     * The beginning of a read that is no message of etcd.
+     *
+     * @param target null if it is not about keys
+     */
+    public static Activity ofRead(@Nullable Target target) {
+        return of(target, Amount.ofRequest(false, 0));
+    }
+
+    /** The result of such a read. */
+    public static Activity ofResult(@Nullable Target target, long bytes) {
+        return of(target, Amount.ofBytes(bytes));
+    }
+
+    public static Activity ofEvents(List<Event> events) {
+        var activity = new Activity(Amount.NOTHING);
+        for (Event event : events) {
+            var amount = new Amount(0, 0, event.getSerializedSize(), 1);
+            activity.whole = activity.whole.join(amount);
+            activity.add(Target.ofKey(event.getKv().getKey()), amount);
+        }
+        return activity;
+    }
+
+    private static Activity of(@Nullable Target target, Amount amount) {
+        var activity = new Activity(amount);
+        activity.add(target, amount);
+        return activity;
+    }
+
+    Amount whole() {
+        return whole;
+    }
+
+    Map<Target, Amount> parts() {
+        return parts;
+    }
+
+    private void addRequest(Message request) {
+        if (request instanceof TxnRequest txn) {
+            txn.getCompareList().forEach(this::addRequest);
+            txn.getSuccessList().forEach(operation -> addRequest(inside(operation)));
+            txn.getFailureList().forEach(operation -> addRequest(inside(operation)));
+        } else {
+            boolean writes = request instanceof PutRequest || request instanceof DeleteRangeRequest;
+            add(target(request), Amount.ofRequest(writes, request.getSerializedSize()));
+        }
+    }
+
+    private void addResponse(Message request, Message response) {
+        if (request instanceof TxnRequest txn && response instanceof TxnResponse done) {
+            List<RequestOp> branch =
+                    done.getSucceeded() ? txn.getSuccessList() : txn.getFailureList();
+            for (int i = 0; i < Math.min(branch.size(), done.getResponsesCount()); i++) {
+                ResponseOp part = done.getResponses(i);
+                addResponse(
+                        inside(branch.get(i)),
+                        part.hasResponseTxn() ? part.getResponseTxn() : part);
+            }
+        } else {
+            add(target(request), Amount.ofBytes(response.getSerializedSize()));
+        }
+    }
+
+    private void add(@Nullable Target target, Amount amount) {
+        if (target != null) {
+            parts.merge(target, amount, Amount::join);
+        }
+    }
+
+    private static Message inside(RequestOp operation) {
+        return switch (operation.getRequestCase()) {
+            case REQUEST_RANGE -> operation.getRequestRange();
+            case REQUEST_PUT -> operation.getRequestPut();
+            case REQUEST_DELETE_RANGE -> operation.getRequestDeleteRange();
+            case REQUEST_TXN -> operation.getRequestTxn();
+            case REQUEST_NOT_SET -> operation;
+        };
+    }
+
+    private static @Nullable Target target(Message request) {
+        if (request instanceof PutRequest put) {
+            return Target.ofKey(put.getKey());
+        }
+        if (request instanceof RangeRequest range) {
+            return Target.of(range.getKey(), range.getRangeEnd());
+        }
+        if (request instanceof Compare compare) {
+            return Target.of(compare.getKey(), compare.getRangeEnd());
+        }
+        if (request instanceof DeleteRangeRequest deletion) {
+            return Target.of(deletion.getKey(), deletion.getRangeEnd());
+        }
+        return request instanceof WatchCreateRequest watch
+                ? Target.of(watch.getKey(), watch.getRangeEnd())
+                : null;
+    }
+}

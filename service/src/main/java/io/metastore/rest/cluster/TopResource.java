@@ -1,0 +1,126 @@
+package io.metastore.rest.cluster;
+
+import static io.metastore.rest.resource.Resources.uni;
+import static org.eclipse.microprofile.openapi.annotations.enums.ParameterIn.QUERY;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.admin.SpaceRequest;
+import io.metastore.api.admin.TopRequest;
+import io.metastore.node.Node;
+import io.metastore.node.NodeServices;
+import io.metastore.node.top.TopLimits;
+import io.metastore.rest.cluster.TopJson.Top;
+import io.metastore.rest.cluster.TopJson.TopSpace;
+import io.metastore.rest.exchange.Call;
+import io.metastore.rest.exchange.Parameters;
+import io.smallrye.mutiny.Uni;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+
+/** Who causes the load, and which prefixes take the space. Event loop. */
+@Path("/top")
+public final class TopResource {
+    private static final List<String> ORDERS =
+            List.of("share", "requests", "writes", "bytes", "events");
+    private static final int MILLIS_PER_SECOND = 1000;
+
+    private final NodeServices services;
+
+    public TopResource(Node node) {
+        services = node.services();
+    }
+
+    @GET
+    @Operation(
+            summary = "The busiest clients, prefixes and keys of the cluster.",
+            description =
+                    "All members count for the interval, and then the response comes. Figures are"
+                            + " per second. Only for the role root.")
+    @Parameter(
+            name = "interval",
+            in = QUERY,
+            description = "How long to count, from 1s to 60s.",
+            schema = @Schema(type = SchemaType.STRING, defaultValue = "3s"),
+            example = "1s")
+    @Parameter(
+            name = "sort",
+            in = QUERY,
+            description = "By default, by the largest share of all requests, bytes or events.",
+            schema =
+                    @Schema(
+                            type = SchemaType.STRING,
+                            enumeration = {"share", "requests", "writes", "bytes", "events"}))
+    @Parameter(
+            name = "client",
+            in = QUERY,
+            description = "Counts only this user, this address, or this address and port.")
+    @Parameter(
+            name = "limit",
+            in = QUERY,
+            description = "The rows of each list; 10 by default.",
+            schema = @Schema(type = SchemaType.INTEGER, minimum = "1", maximum = "100"))
+    @Parameter(name = "prefix", in = QUERY)
+    @Parameter(name = "prefix64", in = QUERY)
+    public Uni<Top> getTop(@Context Call call) {
+        Parameters given = call.parameters();
+        String order = given.choice("sort", ORDERS).toUpperCase(Locale.ROOT);
+        var request =
+                TopRequest.newBuilder()
+                        .setIntervalMillis(intervalMillis(given))
+                        .setOrder(TopRequest.Order.valueOf(order))
+                        .setClient(Objects.requireNonNullElse(given.text("client"), ""))
+                        .setLimit(limit(given))
+                        .setPrefix(prefix(given));
+        return uni(services.top().top(request.build(), call.caller())).map(TopJson::of);
+    }
+
+    @GET
+    @Path("/space")
+    @Operation(
+            summary = "The prefixes that take the most space, with live data and history apart.",
+            description =
+                    "Reads the data of this member slowly, for about two seconds. Unless the result"
+                            + " is complete, the same request continues. Only for the role root.")
+    @Parameter(
+            name = "limit",
+            in = QUERY,
+            description = "The number of prefixes; 10 by default.",
+            schema = @Schema(type = SchemaType.INTEGER, minimum = "1", maximum = "100"))
+    @Parameter(name = "prefix", in = QUERY)
+    @Parameter(name = "prefix64", in = QUERY)
+    public Uni<TopSpace> getTopSpace(@Context Call call) {
+        Parameters given = call.parameters();
+        var request = SpaceRequest.newBuilder().setLimit(limit(given)).setPrefix(prefix(given));
+        return uni(services.space().space(request.build(), call.caller())).map(TopJson::of);
+    }
+
+    private static int intervalMillis(Parameters given) {
+        long millis =
+                given.seconds("interval", TopLimits.INTERVAL_MILLIS / MILLIS_PER_SECOND)
+                        * MILLIS_PER_SECOND;
+        if (millis == 0 || millis > TopLimits.INTERVAL_MILLIS_MAX) {
+            throw Parameters.invalid("interval", "must be between 1s and 60s");
+        }
+        return (int) millis;
+    }
+
+    private static int limit(Parameters given) {
+        long limit = given.number("limit", TopLimits.ROWS);
+        if (limit < 1 || limit > TopLimits.ROWS_MAX) {
+            throw Parameters.invalid("limit", "must be between 1 and " + TopLimits.ROWS_MAX);
+        }
+        return (int) limit;
+    }
+
+    private static ByteString prefix(Parameters given) {
+        return Objects.requireNonNullElse(given.bytes("prefix"), ByteString.EMPTY);
+    }
+}
