@@ -64,6 +64,8 @@ final class ArchitectureTest {
                     .definedBy("io.metastore.member..")
                     .layer("alarm")
                     .definedBy("io.metastore.alarm..")
+                    .layer("standby")
+                    .definedBy("io.metastore.standby..")
                     .layer("level")
                     .definedBy("io.metastore.level..")
                     .layer("auth")
@@ -138,6 +140,8 @@ final class ArchitectureTest {
                             "app", "node", "apply", "backup", "datadir", "migration")
                     .whereLayer("alarm")
                     .mayOnlyBeAccessedByLayers("node", "apply", "backup", "migration", "continuous")
+                    .whereLayer("standby")
+                    .mayOnlyBeAccessedByLayers("node", "apply")
                     .whereLayer("level")
                     .mayOnlyBeAccessedByLayers(
                             "cli", "app", "node", "apply", "member", "datadir", "raft.jraft")
@@ -153,6 +157,7 @@ final class ArchitectureTest {
                             "member",
                             "alarm",
                             "level",
+                            "standby",
                             "auth",
                             "backup",
                             "datadir",
@@ -192,6 +197,7 @@ final class ArchitectureTest {
                             "io.metastore.lease..",
                             "io.metastore.member..",
                             "io.metastore.alarm..",
+                            "io.metastore.standby..",
                             "io.metastore.level..",
                             "io.metastore.auth..",
                             "io.metastore.verification..",
@@ -392,6 +398,7 @@ final class ArchitectureTest {
                             "io.metastore.lease..",
                             "io.metastore.member..",
                             "io.metastore.alarm..",
+                            "io.metastore.standby..",
                             "io.metastore.level..",
                             "io.metastore.auth..")
                     .should()

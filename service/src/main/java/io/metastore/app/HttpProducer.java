@@ -38,6 +38,7 @@ import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.node.replication.Leadership;
+import io.metastore.node.standby.StandbyService;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
 import io.quarkus.grpc.GlobalInterceptor;
 import io.quarkus.vertx.http.runtime.VertxHttpRecorder;
@@ -133,8 +134,16 @@ final class HttpProducer {
     @Produces
     @Singleton
     @GlobalInterceptor
-    CallRules callRules(Leadership leadership, Callers callers, CertificateUsers users) {
-        return new CallRules(leadership::isKnown, callers::wantOrigins, users);
+    CallRules callRules(
+            Leadership leadership,
+            Callers callers,
+            CertificateUsers users,
+            StandbyService standby) {
+        var rules =
+                new CallRules(
+                        leadership::isKnown, callers::wantOrigins, users, callers.gate()::standby);
+        standby.status().onStandby(rules::demoted);
+        return rules;
     }
 
     @Produces

@@ -9,6 +9,7 @@ import io.metastore.app.metrics.NodeCollector;
 import io.metastore.app.metrics.NodeHistograms;
 import io.metastore.app.metrics.NodeMetrics;
 import io.metastore.app.metrics.SpaceMetrics;
+import io.metastore.app.metrics.StandbyMetrics;
 import io.metastore.connection.ClientConnections;
 import io.metastore.log.AuditLog;
 import io.metastore.node.Node;
@@ -45,6 +46,7 @@ final class MetricsProducer {
             SpaceMetrics space,
             ConnectionMetrics connections,
             LockMetrics locks,
+            StandbyMetrics standby,
             AccessMetrics access,
             BrowseMetrics browsing,
             PrometheusMeterRegistry registry,
@@ -73,6 +75,12 @@ final class MetricsProducer {
     @Singleton
     LockMetrics lockMetrics(PrometheusMeterRegistry registry, Node node) {
         return new LockMetrics(registry, node.lockWaiters());
+    }
+
+    @Produces
+    @Singleton
+    StandbyMetrics standbyMetrics(PrometheusMeterRegistry registry, Node node) {
+        return new StandbyMetrics(registry, node.services().standby().status());
     }
 
     @Produces

@@ -20,6 +20,7 @@ import io.metastore.node.membership.LeadershipTransfer;
 import io.metastore.node.raftkv.NodeFacts;
 import io.metastore.node.raftkv.RaftKvService;
 import io.metastore.node.replication.Leadership;
+import io.metastore.node.standby.StandbyService;
 import io.metastore.node.top.SpaceService;
 import io.metastore.node.top.TopService;
 import io.metastore.node.upgrade.UpgradeService;
@@ -87,6 +88,12 @@ final class ServiceProducer {
     @Singleton
     UpgradeService upgrades(Node node) {
         return node.services().upgrades();
+    }
+
+    @Produces
+    @Singleton
+    StandbyService standby(Node node) {
+        return node.services().standby();
     }
 
     @Produces

@@ -10,7 +10,6 @@ import io.metastore.level.Level;
 import io.metastore.member.MemberStore;
 import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.hash.RunningHash;
-import io.metastore.mvcc.row.MetaRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -65,8 +64,11 @@ public final class Applier {
                         stores.leases().write(hashed),
                         headers,
                         prevKvWatched.getAsBoolean());
-        context.leases().moveClock(entry.leaseClockMillis());
-        long before = MetaRows.revision(batch);
+        context.beginEntry(entry);
+        // The leases of a standby do not age, so its backups have their full time.
+        if (stores.standby().isPrimary()) {
+            context.leases().moveClock(entry.leaseClockMillis());
+        }
         List<Outcome> outcomes = new ArrayList<>(entry.commands().size());
         for (Command command : entry.commands()) {
             context.beginAnswer(answers.roomFor(outcomes.size()));
@@ -75,7 +77,7 @@ public final class Applier {
             applied.accept(command, outcome);
         }
         if (stores.level().isAtLeast(Level.TIMES)) {
-            TimeWriter.record(batch, before, entry.unixSeconds());
+            TimeWriter.record(batch, context.undatedAfter(), entry.unixSeconds());
             if (context.isCompacted()) {
                 TimeWriter.compact(batch);
             }
@@ -112,6 +114,9 @@ public final class Applier {
     }
 
     private Outcome outcome(Command command, ApplyContext context) {
+        if (!stores.standby().isPrimary() && Guards.needsPrimary(command)) {
+            return new Outcome.NotPrimary(stores.standby().applied().getPrimary());
+        }
         try {
             Message response =
                     command.hasIdentity()
@@ -148,6 +153,8 @@ public final class Applier {
                     MEMBER_SURVIVAL ->
                     MemberApplier.apply(context, stores.members(), command);
             case LEVEL_RAISE -> raiseLevel(command.getLevelRaise(), context.batch());
+            case MODE_CHANGE -> new ModeApplier(context, stores).apply(command.getModeChange());
+            case IMPORT_PART -> new ImportApplier(context, stores).apply(command.getImportPart());
             case ALARM -> AlarmApplier.apply(context, stores.alarms(), command.getAlarm());
             case AUTH_ENABLE,
                     AUTH_DISABLE,

@@ -9,6 +9,7 @@ import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.Change;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.WriteTxn;
+import io.metastore.mvcc.row.MetaRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -35,6 +36,9 @@ final class ApplyContext {
     private boolean compacted;
     private boolean membersChanged;
     private int expiredLeases;
+    private long leaseClockMillis;
+    private long unixSeconds;
+    private long undatedAfter;
 
     ApplyContext(
             WriteBatch batch,
@@ -47,6 +51,36 @@ final class ApplyContext {
         this.leases = leases;
         this.headers = headers;
         this.prevKvWatched = prevKvWatched;
+    }
+
+    /** Notes the clocks of the entry, before its first command. */
+    void beginEntry(Entry entry) {
+        leaseClockMillis = entry.leaseClockMillis();
+        unixSeconds = entry.unixSeconds();
+        dated();
+    }
+
+    long leaseClockMillis() {
+        return leaseClockMillis;
+    }
+
+    long unixSeconds() {
+        return unixSeconds;
+    }
+
+    /** The revisions so far do not get the time of the entry. */
+    void dated() {
+        undatedAfter = MetaRows.revision(batch);
+    }
+
+    long undatedAfter() {
+        return undatedAfter;
+    }
+
+    /** The revision has changed without a transaction, so watchers must read the history. */
+    void revisionJumped() {
+        changesLeftOut += changes.size() + 1;
+        changes.clear();
     }
 
     WriteBatch batch() {
@@ -130,6 +164,10 @@ final class ApplyContext {
 
     void compact(long revision) {
         store.compact(batch, revision);
+        compacted = true;
+    }
+
+    void compactRevisionChanged() {
         compacted = true;
     }
 

@@ -36,9 +36,18 @@ public final class ChangeReplay {
     private final StateStores stores;
     private final WriteBatch batch;
     private final LeaseWriter leases;
+    private final Consumer<WriteTxn> ending;
     private @Nullable WriteTxn txn;
 
     public ChangeReplay(StateStores stores, WriteBatch batch) {
+        this(stores, batch, WriteTxn::end);
+    }
+
+    /**
+     * @param ending ends the transaction of each revision
+     */
+    ChangeReplay(StateStores stores, WriteBatch batch, Consumer<WriteTxn> ending) {
+        this.ending = ending;
         this.stores = stores;
         this.batch = batch;
         this.leases = stores.leases().write(batch);
@@ -59,7 +68,7 @@ public final class ChangeReplay {
             repeat(txn, event);
         }
         if (txn != null && !changes.getPartial()) {
-            txn.end();
+            ending.accept(txn);
             txn = null;
         }
         ended(changes).forEach(this::end);

@@ -11,7 +11,7 @@ public final class ClientWrites {
 
     public static boolean isOne(Command command) {
         return switch (command.getRequestCase()) {
-            case PUT, DELETE_RANGE, TXN, COMPACTION, LEASE_GRANT, LEASE_REVOKE -> true;
+            case PUT, DELETE_RANGE, TXN, COMPACTION, LEASE_GRANT, LEASE_REVOKE, IMPORT_PART -> true;
             default -> false;
         };
     }

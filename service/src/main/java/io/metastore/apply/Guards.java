@@ -40,9 +40,36 @@ final class Guards {
                                 alarm.getAlarm() == AlarmType.CORRUPT && alarm.getMemberID() != id);
     }
 
+    /** Whether a command changes what a standby gets from its primary. */
+    static boolean needsPrimary(Command command) {
+        return switch (command.getRequestCase()) {
+            case PUT,
+                    DELETE_RANGE,
+                    TXN,
+                    COMPACTION,
+                    LEASE_GRANT,
+                    LEASE_REVOKE,
+                    LEASE_KEEP_ALIVE,
+                    LEASE_EXPIRY,
+                    AUTH_ENABLE,
+                    AUTH_DISABLE,
+                    AUTH_USER_ADD,
+                    AUTH_USER_DELETE,
+                    AUTH_USER_CHANGE_PASSWORD,
+                    AUTH_USER_GRANT_ROLE,
+                    AUTH_USER_REVOKE_ROLE,
+                    AUTH_ROLE_ADD,
+                    AUTH_ROLE_DELETE,
+                    AUTH_ROLE_GRANT_PERMISSION,
+                    AUTH_ROLE_REVOKE_PERMISSION ->
+                    true;
+            default -> false;
+        };
+    }
+
     private static boolean needsSpace(Command command) {
         return switch (command.getRequestCase()) {
-            case PUT, LEASE_GRANT -> true;
+            case PUT, LEASE_GRANT, IMPORT_PART -> true;
             case TXN -> RequestCosts.txn(command.getTxn()) > 0;
             default -> false;
         };

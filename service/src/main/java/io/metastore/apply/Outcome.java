@@ -13,4 +13,7 @@ public sealed interface Outcome {
 
     /** The command was rejected and changed nothing. */
     record Refused(EtcdError error) implements Outcome {}
+
+    /** The command changed nothing, because only the primary at these URLs carries it out. */
+    record NotPrimary(String primary) implements Outcome {}
 }

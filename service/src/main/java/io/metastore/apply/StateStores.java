@@ -8,6 +8,7 @@ import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.member.MemberStore;
 import io.metastore.mvcc.MvccStore;
+import io.metastore.standby.StandbyStore;
 
 /** The stores that commands change: one for each kind of data, all over one engine. */
 public record StateStores(
@@ -16,7 +17,8 @@ public record StateStores(
         MemberStore members,
         AlarmStore alarms,
         AuthStore auth,
-        LevelStore level) {
+        LevelStore level,
+        StandbyStore standby) {
     /** Opens the stores of an engine. */
     public static StateStores of(Engine engine) {
         return of(engine, false);
@@ -36,7 +38,8 @@ public record StateStores(
                 new MemberStore(engine),
                 new AlarmStore(engine),
                 new AuthStore(engine),
-                level);
+                level,
+                new StandbyStore(engine));
     }
 
     /** Reloads what the stores keep in memory, after the state of the engine was replaced. */
@@ -45,5 +48,6 @@ public record StateStores(
         leases.reload();
         alarms.reload();
         auth.reload();
+        standby.reload();
     }
 }

@@ -13,6 +13,7 @@ import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -39,6 +40,19 @@ final class AuthRows {
                 all(view, USERS, User.parser()),
                 all(view, ROLES, Role.parser()),
                 tokenKey == null ? ByteString.EMPTY : ByteString.copyFrom(tokenKey));
+    }
+
+    static boolean isValid(String key, ByteString value) {
+        try {
+            if (key.startsWith(USERS + "/")) {
+                var unused = User.parseFrom(value);
+            } else if (key.startsWith(ROLES + "/")) {
+                var unused = Role.parseFrom(value);
+            }
+            return !Arrays.equals(text(key), REVISION) || value.size() == Long.BYTES;
+        } catch (InvalidProtocolBufferException e) {
+            return false;
+        }
     }
 
     static void putEnabled(WriteBatch batch, boolean enabled) {

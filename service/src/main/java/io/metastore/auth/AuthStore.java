@@ -26,6 +26,11 @@ public final class AuthStore {
         replace(AuthRows.read(engine));
     }
 
+    /** Whether a row of another cluster can be read as a user, a role or a setting. */
+    public static boolean isRow(ByteString key, ByteString value) {
+        return AuthRows.isValid(key.toStringUtf8(), value);
+    }
+
     public AuthState state() {
         return state;
     }

@@ -62,6 +62,15 @@ public final class AuthWriter {
         }
     }
 
+    /** The rows of users and roles have been replaced by those of another cluster. */
+    public void imported() {
+        if (!AuthRows.read(batch).isEnabled()) {
+            AuthRows.putTokenKey(batch, ByteString.EMPTY);
+            TokenRows.clear(batch);
+        }
+        store.replace(AuthRows.read(batch));
+    }
+
     /** Sets the key of tokens, unless there is one already. */
     public void offerTokenKey(ByteString key) {
         if (before.isEnabled() && before.tokenKey().isEmpty()) {

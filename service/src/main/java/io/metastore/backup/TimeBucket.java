@@ -20,7 +20,7 @@ final class TimeBucket {
     /** Sorts behind all buckets of etcd that a backup has. */
     static final String NAME = "metastore_times";
 
-    private static final byte[] THROUGH = Buckets.text("through");
+    static final byte[] THROUGH = Buckets.text("through");
 
     private TimeBucket() {}
 

@@ -32,6 +32,7 @@ final class CommandTree {
                     "member",
                     "snapshot",
                     "backup",
+                    "standby",
                     "export",
                     "check",
                     "cert",

@@ -22,7 +22,7 @@ public final class Dispatch {
 
     /** Commands that open data directories or S3, or that measure. */
     private static final Set<String> WITH_ALL_LIBRARIES =
-            Set.of("snapshot", "backup", "check", "bench");
+            Set.of("snapshot", "backup", "standby", "check", "bench");
 
     /** Flags of commands that replay a continuous backup. */
     private static final Set<String> REPLAYING = Set.of("--backup", "--to-time", "--to-revision");

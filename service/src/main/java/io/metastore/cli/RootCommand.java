@@ -35,6 +35,7 @@ final class RootCommand implements Callable<Integer> {
               upgrade      Shows and finishes an upgrade of MetaStore.
               snapshot     Backs up a cluster and creates a new cluster from a backup.
               backup       Keeps a continuous backup, from which any second can be restored.
+              standby      Keeps a second cluster equal to this one or to etcd, and switches over to it.
               check        Checks the data directory of a stopped member for corruption.
               cert         Creates certificates.
               bench        Generates load on a running cluster and measures it.

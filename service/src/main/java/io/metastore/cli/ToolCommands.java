@@ -12,6 +12,7 @@ import io.metastore.cli.tool.snapshot.BackupVerifyCommand;
 import io.metastore.cli.tool.snapshot.SnapshotRestoreCommand;
 import io.metastore.cli.tool.snapshot.SnapshotSaveCommand;
 import io.metastore.cli.tool.snapshot.SnapshotStatusCommand;
+import io.metastore.cli.tool.standby.StandbyCommands;
 import java.util.Map;
 import picocli.CommandLine;
 
@@ -31,6 +32,7 @@ final class ToolCommands {
                     case "member" -> MemberTool.tree(context);
                     case "snapshot" -> snapshot(context);
                     case "backup" -> backup(context);
+                    case "standby" -> StandbyCommands.tree(context);
                     case "export" -> new CommandLine(new BackupExportCommand(context));
                     case "check" -> new CommandLine(new CheckCommand(context));
                     default -> throw new IllegalArgumentException(name);

@@ -120,7 +120,7 @@ public final class Catalog {
         return location.shelf().show(name);
     }
 
-    Location location() {
+    public Location location() {
         return location;
     }
 

@@ -20,7 +20,7 @@ public record Segment(SegmentHeader header, ByteString sha256, ByteString body) 
     private static final int BUFFER_BYTES = 64 * 1024;
 
     /** Unpacks the body. */
-    List<Changes> changes() throws IOException {
+    public List<Changes> changes() throws IOException {
         List<Changes> steps = new ArrayList<>();
         try (var unpacked = new GZIPInputStream(body.newInput(), BUFFER_BYTES)) {
             // One buffer for all: parseDelimitedFrom allocates one for each message.

@@ -1,8 +1,10 @@
 package io.metastore.grpc;
 
 import io.grpc.Status;
+import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.FinishUpgradeResponse;
+import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.MutinyAdminGrpc;
 import io.metastore.api.admin.RevisionAtRequest;
 import io.metastore.api.admin.RevisionAtResponse;
@@ -12,6 +14,8 @@ import io.metastore.api.admin.SearchRequest;
 import io.metastore.api.admin.SearchResponse;
 import io.metastore.api.admin.SpaceRequest;
 import io.metastore.api.admin.SpaceResponse;
+import io.metastore.api.admin.StandbyStatusRequest;
+import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.admin.TopRequest;
 import io.metastore.api.admin.TopResponse;
 import io.metastore.api.admin.UpgradeStatusRequest;
@@ -22,6 +26,8 @@ import io.metastore.input.InvalidInputException;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
 import io.metastore.node.runtime.Failures;
+import io.metastore.node.standby.StandbyRejectedException;
+import io.metastore.node.standby.StandbyService;
 import io.metastore.node.top.SpaceService;
 import io.metastore.node.top.TopService;
 import io.metastore.node.upgrade.UpgradeRejectedException;
@@ -40,6 +46,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final BrowseService browse;
     private final TopService top;
     private final SpaceService space;
+    private final StandbyService standby;
 
     AdminGrpcService(
             Calls calls,
@@ -47,13 +54,15 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
             TimeService times,
             BrowseService browse,
             TopService top,
-            SpaceService space) {
+            SpaceService space,
+            StandbyService standby) {
         this.calls = calls;
         this.upgrades = upgrades;
         this.times = times;
         this.browse = browse;
         this.top = top;
         this.space = space;
+        this.standby = standby;
     }
 
     @Override
@@ -100,6 +109,29 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
         return calls.unary(request, times::timesOf);
     }
 
+    @Override
+    public Uni<StandbyStatusResponse> standbyStatus(StandbyStatusRequest request) {
+        return calls.unary(request, standby::status);
+    }
+
+    @Override
+    public Uni<StandbyStatusResponse> changeMode(ChangeModeRequest request) {
+        return calls.unary(
+                request,
+                (change, caller) ->
+                        standby.changeMode(change, caller)
+                                .exceptionallyCompose(AdminGrpcService::withStatus));
+    }
+
+    @Override
+    public Uni<StandbyStatusResponse> importChanges(ImportRequest request) {
+        return calls.unary(
+                request,
+                (part, caller) ->
+                        standby.importChanges(part, caller)
+                                .exceptionallyCompose(AdminGrpcService::withStatus));
+    }
+
     /** Gives the rejection of a request's arguments its status. */
     private static <T> CompletionStage<T> checked(CompletionStage<T> response) {
         return response.exceptionallyCompose(
@@ -113,10 +145,12 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     }
 
     private static <T> CompletionStage<T> withStatus(Throwable failure) {
+        Throwable cause = Failures.cause(failure);
         return CompletableFuture.failedStage(
-                Failures.cause(failure) instanceof UpgradeRejectedException rejected
+                cause instanceof UpgradeRejectedException
+                                || cause instanceof StandbyRejectedException
                         ? Status.FAILED_PRECONDITION
-                                .withDescription(rejected.getMessage())
+                                .withDescription(cause.getMessage())
                                 .asRuntimeException()
                         : failure);
     }

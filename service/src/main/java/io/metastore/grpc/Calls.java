@@ -12,6 +12,7 @@ import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.UnavailableException;
 import io.metastore.node.runtime.Failures;
+import io.metastore.node.runtime.StandbyException;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CancellationException;
@@ -112,7 +113,7 @@ final class Calls {
 
     private static StatusRuntimeException status(Throwable failure) {
         Throwable cause = Failures.cause(failure);
-        if (cause instanceof UnavailableException) {
+        if (cause instanceof UnavailableException || cause instanceof StandbyException) {
             return Status.UNAVAILABLE.withDescription(cause.getMessage()).asRuntimeException();
         }
         if (!(cause instanceof EtcdException || cause instanceof StatusRuntimeException)) {
@@ -143,7 +144,9 @@ final class Calls {
          *     credentials are wrong, and with whatever the operation throws, so that a fault ends
          *     this call alone
          */
-        <T> CompletionStage<T> call(Function<Caller, CompletionStage<T>> operation) {
+        <T> CompletionStage<T> call(Function<Caller, CompletionStage<T>> work) {
+            Function<Caller, CompletionStage<T>> operation =
+                    presented.acceptsStandby() ? work.compose(Caller::acceptingStandby) : work;
             return callers.mustSignIn()
                     ? callers.authenticate(presented.credentials(), presented.origin(), eventLoop)
                             .thenCompose(operation)

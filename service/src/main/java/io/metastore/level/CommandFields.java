@@ -102,7 +102,7 @@ public final class CommandFields {
                         commands,
                         CommandList.getDescriptor(),
                         // No message of etcd contains one of ours.
-                        message -> message.getFile().getPackage().equals(OWN_PACKAGE),
+                        message -> message.getFile().getPackage().startsWith(OWN_PACKAGE),
                         (message, field) -> field == null);
         if (found != null) {
             throw new IllegalStateException(

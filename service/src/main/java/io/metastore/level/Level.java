@@ -29,7 +29,35 @@ public enum Level {
             "metastore.Command.member_replacement",
             "metastore.MemberReplacement.id",
             "metastore.MemberReplacement.unix_seconds",
-            "metastore.MemberReplacement.member_ids");
+            "metastore.MemberReplacement.member_ids"),
+
+    /** A cluster can be the standby of another one. */
+    STANDBY(
+            6,
+            "metastore.Command.mode_change",
+            "metastore.Command.import_part",
+            "metastore.ModeChange.request",
+            "metastore.ModeChange.epoch",
+            "metastore.v1.ChangeModeRequest.action",
+            "metastore.v1.ChangeModeRequest.expected_epoch",
+            "metastore.v1.ChangeModeRequest.primary",
+            "metastore.v1.ChangeModeRequest.primary_cluster_id",
+            "metastore.v1.ChangeModeRequest.revision",
+            "metastore.v1.ChangeModeRequest.obstacle",
+            "metastore.v1.ChangeModeRequest.allow_two_primaries",
+            "metastore.v1.ChangeModeRequest.Action.UNSPECIFIED",
+            "metastore.v1.ChangeModeRequest.Action.FOLLOW",
+            "metastore.v1.ChangeModeRequest.Action.YIELD",
+            "metastore.v1.ChangeModeRequest.Action.SEAL",
+            "metastore.v1.ChangeModeRequest.Action.PROMOTE",
+            "metastore.v1.ChangeModeRequest.Action.CANCEL",
+            "metastore.v1.ChangeModeRequest.Action.RESUME",
+            "metastore.v1.ChangeModeRequest.Action.FORCE_PROMOTE",
+            "metastore.v1.ImportRequest.epoch",
+            "metastore.v1.ImportRequest.sequence",
+            "metastore.v1.ImportRequest.data",
+            "metastore.v1.ImportRequest.more",
+            "metastore.v1.ImportRequest.primary_revision");
 
     /** The highest level that this program can run at. */
     public static final Level HIGHEST = values()[values().length - 1];

@@ -122,7 +122,12 @@ public final class Node implements AutoCloseable {
                         replication.proposals(),
                         environment.timer(),
                         settings.consensus().forceNewCluster());
-        gate = new MemberGate(this::isRecovering, cluster::isRestrictedLearner, cluster::isCorrupt);
+        gate =
+                new MemberGate(
+                        this::isRecovering,
+                        cluster::isRestrictedLearner,
+                        cluster::isCorrupt,
+                        stores.standby()::committed);
         stores.alarms().onChange(this::alarmsChanged);
         authentication =
                 new Authentication(
@@ -167,12 +172,10 @@ public final class Node implements AutoCloseable {
     }
 
     private WatchHub createWatchHub() {
+        var random = new SplittableRandom(environment.randomLongs().getAsLong());
+        var replays = environment.executors().replays();
         return new WatchHub(
-                new WatchEnvironment(
-                        stores.history(guard),
-                        replication.headers(),
-                        environment.executors().replays(),
-                        new SplittableRandom(environment.randomLongs().getAsLong())),
+                new WatchEnvironment(stores.history(guard), replication.headers(), replays, random),
                 settings.watches(),
                 stores.keys().revision());
     }
@@ -182,7 +185,7 @@ public final class Node implements AutoCloseable {
                 new Compaction(
                         settings.compaction(),
                         stores.keys(),
-                        replication.leadership(),
+                        replication.leadsPrimary(),
                         replication.proposals(),
                         environment);
         return new Maintenance(
@@ -228,7 +231,7 @@ public final class Node implements AutoCloseable {
                 new LeaseExpirer(
                         stores.leases(),
                         replication.leaseClock(),
-                        replication.leadership(),
+                        replication.leadsPrimary(),
                         replication.proposals(),
                         environment.timer());
         consensus.start(replica(leases), peerRequestHandler());

@@ -27,6 +27,8 @@ import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.node.membership.ClusterService;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.remote.RemoteMembers;
+import io.metastore.node.standby.StandbyService;
+import io.metastore.node.standby.StandbyStatus;
 import io.metastore.node.state.Stores;
 import io.metastore.node.top.SpaceService;
 import io.metastore.node.top.TopService;
@@ -56,6 +58,7 @@ public final class NodeServices {
     private final MaintenanceService maintenance;
     private final RemoteMembers remoteMembers;
     private final UpgradeService upgrades;
+    private final StandbyService standby;
 
     NodeServices(Node node) {
         Replication log = node.replication;
@@ -103,6 +106,24 @@ public final class NodeServices {
                         node.stores.level(),
                         node.consensus,
                         log.proposals());
+        standby = standby(node);
+    }
+
+    private static StandbyService standby(Node node) {
+        Replication log = node.replication;
+        var status =
+                new StandbyStatus(
+                        node.stores,
+                        node.identity().clusterId(),
+                        node.settings.proposals().requestBytesMax(),
+                        node.environment.wallMillis());
+        status.logTo(node.environment.events(), node.gate::isRecovering);
+        return new StandbyService(
+                status,
+                log.proposals(),
+                log.reads(),
+                node.space().admission(),
+                node.environment.randomLongs());
     }
 
     private static Callers callers(Node node, Traffic traffic) {
@@ -229,6 +250,10 @@ public final class NodeServices {
 
     public MaintenanceService maintenance() {
         return maintenance;
+    }
+
+    public StandbyService standby() {
+        return standby;
     }
 
     public UpgradeService upgrades() {

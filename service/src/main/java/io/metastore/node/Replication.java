@@ -1,5 +1,6 @@
 package io.metastore.node;
 
+import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.level.CommandFields;
 import io.metastore.level.Level;
 import io.metastore.node.disk.DataDisks;
@@ -17,6 +18,7 @@ import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.state.Stores;
 import io.metastore.raft.Consensus;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -33,7 +35,8 @@ record Replication(
         LeaderDiskStatus leaderDisk,
         LeaderLog log,
         Proposals proposals,
-        LinearizableReads reads) {
+        LinearizableReads reads,
+        BooleanSupplier leadsPrimary) {
 
     static Replication of(
             NodeSettings settings,
@@ -79,6 +82,9 @@ record Replication(
                         environment.timer(),
                         stats,
                         timeoutMillis,
-                        settings.requests().waitingReadsMax()));
+                        settings.requests().waitingReadsMax()),
+                () ->
+                        leadership.isSelf()
+                                && stores.standby().committed().getMode() == Mode.PRIMARY);
     }
 }

@@ -11,6 +11,7 @@ import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.NodeServices;
 import io.metastore.node.SoloMember;
+import io.metastore.node.access.Callers;
 import io.metastore.node.kv.AmpleMemory;
 import io.quarkus.grpc.ExceptionHandler;
 import io.quarkus.grpc.ExceptionHandlerProvider;
@@ -83,7 +84,8 @@ public final class SoloServer implements AutoCloseable {
                         parts.times(),
                         parts.browsing(),
                         parts.top(),
-                        parts.space()),
+                        parts.space(),
+                        parts.standby()),
                 new AuthGrpcService(
                         calls, node.authentication().service(), node.authentication().signIn()),
                 new LeaseGrpcService(calls, parts.leases()),
@@ -98,8 +100,15 @@ public final class SoloServer implements AutoCloseable {
     }
 
     static ServerInterceptor credentials(Node node) {
-        return new CallRules(
-                () -> true, node.services().callers()::wantOrigins, new CertificateUsers(false));
+        Callers callers = node.services().callers();
+        var rules =
+                new CallRules(
+                        () -> true,
+                        callers::wantOrigins,
+                        new CertificateUsers(false),
+                        callers.gate()::standby);
+        node.services().standby().status().onStandby(rules::demoted);
+        return rules;
     }
 
     public String endpoint() {

@@ -37,6 +37,16 @@ public final class StubProbe implements NodeProbe {
         return hasLeader;
     }
 
+    /** Why the cluster is no primary; empty if it is one. */
+    public volatile String standby = "";
+
+    @Override
+    public CompletionStage<Void> primary() {
+        return standby.isEmpty()
+                ? CompletableFuture.completedStage(null)
+                : CompletableFuture.failedStage(new IllegalStateException(standby));
+    }
+
     @Override
     public boolean isRestrictedLearner() {
         return learner;

@@ -40,6 +40,7 @@ public final class SoloMember implements AutoCloseable {
     /** Backups that it sends at the same time. */
     public static final int BACKUPS_MAX = 2;
 
+    private static final long CLUSTER = 7;
     private static final Path NOWHERE = Path.of("target", "m1", "nothing-is-written");
 
     /** Longer than any pause of a busy machine. */
@@ -76,7 +77,18 @@ public final class SoloMember implements AutoCloseable {
         return member;
     }
 
+    /** A member of another cluster than all others. */
+    public static SoloMember ofCluster(long clusterId) throws Exception {
+        var member = new SoloMember(false, Placement.DEFAULT, AuditLog.OFF, clusterId);
+        member.regainMajority();
+        return member;
+    }
+
     private SoloMember(boolean learner, Placement placement, AuditLog auditLog) {
+        this(learner, placement, auditLog, CLUSTER);
+    }
+
+    private SoloMember(boolean learner, Placement placement, AuditLog auditLog, long clusterId) {
         var engine = new MemoryEngine();
         var storage =
                 new StateStorage(
@@ -86,7 +98,7 @@ public final class SoloMember implements AutoCloseable {
                         new SnapshotFormats(List.of(new SnapshotFileFormat())));
         node =
                 new Node(
-                        settings(learner, placement),
+                        settings(learner, placement, clusterId),
                         storage,
                         consensus,
                         NodeEnvironment.ofThisMachine(
@@ -106,7 +118,7 @@ public final class SoloMember implements AutoCloseable {
         return node;
     }
 
-    private static NodeSettings settings(boolean learner, Placement placement) {
+    private static NodeSettings settings(boolean learner, Placement placement, long clusterId) {
         Member self =
                 Member.newBuilder()
                         .setID(1)
@@ -116,7 +128,7 @@ public final class SoloMember implements AutoCloseable {
                         .build();
         Peer peer = new Peer(1, "127.0.0.1", 1);
         return new NodeSettings(
-                new Identity(7, 1, "m1", List.of("http://127.0.0.1:2"), List.of(self)),
+                new Identity(clusterId, 1, "m1", List.of("http://127.0.0.1:2"), List.of(self)),
                 new ConsensusConfig(
                         "m1",
                         peer,

@@ -33,10 +33,16 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
                     "--insecure-transport",
                     "--write-out");
 
-    private static final Map<String, List<String>> OF_AWS =
+    private static final Map<String, List<String>> OTHERS =
             Map.of(
-                    "--s3-endpoint", List.of("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"),
-                    "--s3-region", List.of("AWS_REGION", "AWS_DEFAULT_REGION"));
+                    "--from-user",
+                    List.of("METASTORE_FROM_USER"),
+                    "--from-password",
+                    List.of("METASTORE_FROM_PASSWORD"),
+                    "--s3-endpoint",
+                    List.of("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"),
+                    "--s3-region",
+                    List.of("AWS_REGION", "AWS_DEFAULT_REGION"));
 
     private final Map<String, String> environment;
 
@@ -59,6 +65,6 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
     private static List<String> variables(String option) {
         return OF_ETCDCTL.contains(option)
                 ? List.of(PREFIX + option.substring(2).replace('-', '_').toUpperCase(Locale.ROOT))
-                : OF_AWS.getOrDefault(option, List.of());
+                : OTHERS.getOrDefault(option, List.of());
     }
 }

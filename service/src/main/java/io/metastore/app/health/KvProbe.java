@@ -2,6 +2,8 @@ package io.metastore.app.health;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.http.health.NodeProbe;
@@ -12,6 +14,7 @@ import io.metastore.node.access.UnavailableException.Reason;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.node.replication.Leadership;
+import io.metastore.node.runtime.StandbyException;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -63,6 +66,14 @@ public final class KvProbe implements NodeProbe {
     @Override
     public CompletionStage<Void> serializableRead() {
         return read(READ.toBuilder().setSerializable(true).build());
+    }
+
+    @Override
+    public CompletionStage<Void> primary() {
+        StandbyState state = gate.standby();
+        return state.getMode() == Mode.PRIMARY
+                ? serving()
+                : CompletableFuture.failedStage(new StandbyException(state.getPrimary()));
     }
 
     @Override

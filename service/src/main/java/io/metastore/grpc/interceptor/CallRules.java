@@ -7,18 +7,25 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.Status;
 import io.metastore.api.EtcdError;
+import io.metastore.api.OwnHeaders;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.v3electionpb.ElectionGrpc;
 import io.metastore.api.v3lockpb.LockGrpc;
 import io.metastore.message.VertxInternals;
+import io.metastore.node.runtime.StandbyException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * What holds for every call, over gRPC and through the gateway. Any thread.
@@ -28,6 +35,9 @@ import java.util.function.BooleanSupplier;
  *   <li>A call that requires a leader is rejected if there is none. If it may last for ever, it
  *       ends after {@value #CHECKS_WITHOUT_LEADER_MAX} election timeouts without one, so that a
  *       client on the wrong side of a partition switches to another member.
+ *   <li>A standby rejects the calls that may last for ever and require a leader. When a primary
+ *       becomes one, it ends all that may last for ever, so that their clients look for the
+ *       primary.
  *   <li>A member that stops ends the calls that may last for ever. It waits for all others.
  *   <li>The context of a call has what its client {@link Presented}.
  * </ol>
@@ -64,14 +74,26 @@ public final class CallRules implements ServerInterceptor {
     private final BooleanSupplier leaderKnown;
     private final BooleanSupplier credentialsCount;
     private final CertificateUsers users;
+    private final Supplier<StandbyState> standby;
 
-    /** The calls that may last for ever, and whether each ends without a leader. */
-    private final Map<CuttableCall<?, ?>, Boolean> endless = new ConcurrentHashMap<>();
+    /** What ends a call that may last for ever, besides a stop. */
+    private record Needs(boolean leader, boolean acceptsStandby) {}
+
+    private final Map<CuttableCall<?, ?>, Needs> endless = new ConcurrentHashMap<>();
 
     private int checksWithoutLeader;
 
     public CallRules(
             BooleanSupplier leaderKnown, BooleanSupplier credentialsCount, CertificateUsers users) {
+        this(leaderKnown, credentialsCount, users, StandbyState::getDefaultInstance);
+    }
+
+    public CallRules(
+            BooleanSupplier leaderKnown,
+            BooleanSupplier credentialsCount,
+            CertificateUsers users,
+            Supplier<StandbyState> standby) {
+        this.standby = standby;
         this.leaderKnown = leaderKnown;
         this.credentialsCount = credentialsCount;
         this.users = users;
@@ -82,11 +104,11 @@ public final class CallRules implements ServerInterceptor {
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         String version = headers.get(CLIENT_API_VERSION);
         if (version != null && !isText(version)) {
-            return reject(call, EtcdError.INVALID_CLIENT_API_VERSION);
+            return reject(call, EtcdError.INVALID_CLIENT_API_VERSION.toStatus());
         }
         boolean needsLeader = "true".equals(headers.get(HAS_LEADER));
         if (needsLeader && !leaderKnown.getAsBoolean()) {
-            return reject(call, EtcdError.NO_LEADER);
+            return reject(call, EtcdError.NO_LEADER.toStatus());
         }
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
         String name = method.getFullMethodName();
@@ -96,8 +118,13 @@ public final class CallRules implements ServerInterceptor {
                         || FINITE.contains(name))) {
             return start(call, headers, next);
         }
+        if (needsLeader && waits && isStandby()) {
+            return reject(call, notPrimary());
+        }
         var cuttable = new CuttableCall<>(call, VertxInternals.eventLoop(), endless::remove);
-        endless.put(cuttable, needsLeader && waits);
+        endless.put(
+                cuttable,
+                new Needs(needsLeader && waits, headers.containsKey(OwnHeaders.ACCEPT_STANDBY)));
         return cuttable.listen(start(cuttable, headers, next));
     }
 
@@ -109,6 +136,7 @@ public final class CallRules implements ServerInterceptor {
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
         if (method.getType().clientSendsOneMessage()
+                && !headers.containsKey(OwnHeaders.ACCEPT_STANDBY)
                 && !WRITES.contains(method.getFullMethodName())
                 && !credentialsCount.getAsBoolean()) {
             return next.startCall(call, headers);
@@ -117,8 +145,8 @@ public final class CallRules implements ServerInterceptor {
                 Presented.with(call, headers, users).context(), call, headers, next);
     }
 
-    private static <Q> ServerCall.Listener<Q> reject(ServerCall<Q, ?> call, EtcdError error) {
-        call.close(error.toStatus(), new Metadata());
+    private static <Q> ServerCall.Listener<Q> reject(ServerCall<Q, ?> call, Status status) {
+        call.close(status, new Metadata());
         return new ServerCall.Listener<>() {};
     }
 
@@ -130,14 +158,35 @@ public final class CallRules implements ServerInterceptor {
     /** Checks for a leader. Called once per election timeout by one thread. */
     public void checkLeader() {
         checksWithoutLeader = leaderKnown.getAsBoolean() ? 0 : checksWithoutLeader + 1;
-        if (checksWithoutLeader >= CHECKS_WITHOUT_LEADER_MAX) {
-            endless.forEach(
-                    (call, needsLeader) -> {
-                        if (needsLeader) {
-                            call.cut(EtcdError.NO_LEADER.toStatus());
-                        }
-                    });
+        if (isStandby()) {
+            // A call may have begun during the demotion.
+            cut(Needs::leader, notPrimary());
+        } else if (checksWithoutLeader >= CHECKS_WITHOUT_LEADER_MAX) {
+            cut(Needs::leader, EtcdError.NO_LEADER.toStatus());
         }
+    }
+
+    /** The cluster is no primary any more. */
+    public void demoted() {
+        cut(needs -> !needs.acceptsStandby(), notPrimary());
+    }
+
+    private boolean isStandby() {
+        return standby.get().getMode() != Mode.PRIMARY;
+    }
+
+    private Status notPrimary() {
+        return Status.UNAVAILABLE.withDescription(
+                new StandbyException(standby.get().getPrimary()).getMessage());
+    }
+
+    private void cut(Predicate<Needs> which, Status status) {
+        endless.forEach(
+                (call, needs) -> {
+                    if (which.test(needs)) {
+                        call.cut(status);
+                    }
+                });
     }
 
     /** Ends the calls that may last for ever. Clients of etcd repeat them at another member. */

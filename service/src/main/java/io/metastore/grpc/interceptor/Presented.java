@@ -4,6 +4,7 @@ import io.grpc.Context;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
+import io.metastore.api.OwnHeaders;
 import io.metastore.node.access.Credentials;
 import io.metastore.node.access.Origin;
 import io.metastore.tls.CertificateNames;
@@ -14,8 +15,8 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** What a client presents with a call: its credentials and where it is. */
-public record Presented(Credentials credentials, Origin origin) {
-    public static final Presented NOTHING = new Presented(Credentials.NONE, Origin.UNKNOWN);
+public record Presented(Credentials credentials, Origin origin, boolean acceptsStandby) {
+    public static final Presented NOTHING = new Presented(Credentials.NONE, Origin.UNKNOWN, false);
 
     private static final Context.Key<Presented> KEY = Context.keyWithDefault("client", NOTHING);
 
@@ -36,12 +37,13 @@ public record Presented(Credentials credentials, Origin origin) {
         return new Presented(
                 Credentials.of(headers.get(TOKEN), headers.get(AUTHORIZATION), certificate),
                 new Origin(
-                        address(call), gateway ? "gateway" : "grpc", current().origin().trace()));
+                        address(call), gateway ? "gateway" : "grpc", current().origin().trace()),
+                headers.containsKey(OwnHeaders.ACCEPT_STANDBY));
     }
 
     /** Only a trace. {@link #with} keeps it. */
     static Presented traced(RequestTrace trace) {
-        return new Presented(Credentials.NONE, new Origin("", "", trace));
+        return new Presented(Credentials.NONE, new Origin("", "", trace), false);
     }
 
     /** What the client of the current call presented. */

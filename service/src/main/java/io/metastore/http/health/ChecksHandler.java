@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,14 +22,21 @@ public final class ChecksHandler implements Handler<RoutingContext> {
 
     private final String type;
     private final List<NodeCheck> checks;
+    private final List<NodeCheck> optional;
     private final HealthObserver observer;
 
     /**
      * @param type the name of the endpoint, {@code livez} or {@code readyz}
+     * @param optional checks that run only if a parameter has their name
      */
-    public ChecksHandler(String type, List<NodeCheck> checks, HealthObserver observer) {
+    public ChecksHandler(
+            String type,
+            List<NodeCheck> checks,
+            List<NodeCheck> optional,
+            HealthObserver observer) {
         this.type = type;
         this.checks = List.copyOf(checks);
+        this.optional = List.copyOf(optional);
         this.observer = observer;
     }
 
@@ -48,9 +56,13 @@ public final class ChecksHandler implements Handler<RoutingContext> {
         String all = "/" + type;
         if (path.equals(all)) {
             Set<String> excluded = Set.copyOf(routing.queryParam("exclude"));
-            return checks.stream().filter(check -> !excluded.contains(check.name())).toList();
+            return Stream.concat(
+                            checks.stream().filter(check -> !excluded.contains(check.name())),
+                            optional.stream()
+                                    .filter(check -> routing.queryParams().contains(check.name())))
+                    .toList();
         }
-        for (NodeCheck check : checks) {
+        for (NodeCheck check : Stream.concat(checks.stream(), optional.stream()).toList()) {
             if (path.equals(all + "/" + check.name())) {
                 return List.of(check);
             }

@@ -1,6 +1,7 @@
 package io.metastore.http.health;
 
 import io.vertx.ext.web.Router;
+import java.util.List;
 
 /** The routes for health checks, which the client port and the monitoring port both have. */
 public final class HealthRoutes {
@@ -19,7 +20,11 @@ public final class HealthRoutes {
 
     public void mount(Router router) {
         router.route("/health").handler(new HealthHandler(probe, observer));
-        router.route("/livez*").handler(new ChecksHandler("livez", checks.livez(), observer));
-        router.route("/readyz*").handler(new ChecksHandler("readyz", checks.readyz(), observer));
+        router.route("/livez*")
+                .handler(new ChecksHandler("livez", checks.livez(), List.of(), observer));
+        router.route("/readyz*")
+                .handler(
+                        new ChecksHandler(
+                                "readyz", checks.readyz(), List.of(checks.primary()), observer));
     }
 }

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 public final class NodeChecks {
     private final List<NodeCheck> livez;
     private final List<NodeCheck> readyz;
+    private final NodeCheck primary;
 
     /**
      * @param further checks for readiness in addition to those of etcd
@@ -34,6 +35,7 @@ public final class NodeChecks {
                                 () -> !probe.isRestrictedLearner(),
                                 "member is a learner"));
         readyz = Stream.concat(ofEtcd.stream(), further.stream()).toList();
+        primary = reading("primary", probe::primary);
     }
 
     /** If one of these fails, the member should be restarted. */
@@ -44,6 +46,11 @@ public final class NodeChecks {
     /** If one of these fails, the member should not receive requests. */
     public List<NodeCheck> readyz() {
         return readyz;
+    }
+
+    /** Fails in a standby, which is ready all the same. For load balancers. */
+    public NodeCheck primary() {
+        return primary;
     }
 
     private static NodeCheck reading(String name, Supplier<CompletionStage<Void>> read) {

@@ -25,6 +25,9 @@ public interface NodeProbe {
     /** Whether the member is a learner that does not serve all requests. */
     boolean isRestrictedLearner();
 
+    /** Fails with the reason if the cluster is a standby. */
+    CompletionStage<Void> primary();
+
     /**
      * The names of the alarms raised by any member, such as {@code NOSPACE} and {@code CORRUPT}.
      */

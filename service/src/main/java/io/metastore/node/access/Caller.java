@@ -70,6 +70,7 @@ public final class Caller implements Executor {
     private final Executor executor;
     private final Rules rules;
     private final AuditTrail trail;
+    private final boolean acceptsStandby;
 
     Caller(Principal principal, Origin origin, Executor executor, Rules rules, AuditTrail trail) {
         this.principal = principal;
@@ -77,6 +78,16 @@ public final class Caller implements Executor {
         this.executor = executor;
         this.rules = rules;
         this.trail = trail;
+        this.acceptsStandby = false;
+    }
+
+    private Caller(Caller same, Principal principal, boolean acceptsStandby) {
+        this.principal = principal;
+        this.origin = same.origin;
+        this.executor = same.executor;
+        this.rules = same.rules;
+        this.trail = same.trail;
+        this.acceptsStandby = acceptsStandby;
     }
 
     /** The member itself, which may do everything. */
@@ -90,9 +101,14 @@ public final class Caller implements Executor {
      */
     public Caller established() {
         Principal established = principal.established();
-        return established.equals(principal)
-                ? this
-                : new Caller(established, origin, executor, rules, trail);
+        return established.equals(principal) ? this : new Caller(this, established, acceptsStandby);
+    }
+
+    /**
+     * The same client, which has said that the state of a standby is recent enough for its reads.
+     */
+    public Caller acceptingStandby() {
+        return new Caller(this, principal, true);
     }
 
     public Principal principal() {
@@ -128,7 +144,7 @@ public final class Caller implements Executor {
         return counted(
                 request,
                 kind,
-                trail.record(this, request, true, () -> run(kind, permission, change)));
+                trail.record(this, request, true, () -> run(kind, request, permission, change)));
     }
 
     /**
@@ -146,7 +162,7 @@ public final class Caller implements Executor {
         return counted(
                 request,
                 kind,
-                trail.record(this, request, false, () -> run(kind, permission, operation)));
+                trail.record(this, request, false, () -> run(kind, request, permission, operation)));
     }
 
     /** Runs an operation that changes nothing and is only for the role root. */
@@ -170,7 +186,7 @@ public final class Caller implements Executor {
         return counted(
                 request,
                 kind,
-                trail.record(this, request, false, () -> read(kind, permission, read)));
+                trail.record(this, request, false, () -> read(kind, request, permission, read)));
     }
 
     private <T> CompletionStage<T> counted(
@@ -204,9 +220,10 @@ public final class Caller implements Executor {
 
     private <T> CompletionStage<T> run(
             RequestKind kind,
+            Message request,
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> operation) {
-        admit(kind);
+        admit(kind, request);
         if (refusal(permission) == null) {
             return operation.get();
         }
@@ -219,9 +236,10 @@ public final class Caller implements Executor {
 
     private <T> CompletionStage<T> read(
             RequestKind kind,
+            Message request,
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> read) {
-        admit(kind);
+        admit(kind, request);
         AuthState before = rules.users().get();
         if (!before.isEnabled()) {
             return read.get();
@@ -253,7 +271,17 @@ public final class Caller implements Executor {
      * methods that run an operation do this themselves.
      */
     public void admit(RequestKind kind) {
+        admit(kind, null);
+    }
+
+    /** The same for a request that changes nothing. */
+    public void admitRead(Message request) {
+        admit(RequestKind.ofRead(request), request);
+    }
+
+    private void admit(RequestKind kind, @Nullable Message request) {
         rules.gate().admit(kind);
+        StandbyRules.admit(rules.gate().standby(), kind, request, acceptsStandby);
     }
 
     /**

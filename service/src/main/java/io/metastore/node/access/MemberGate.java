@@ -1,8 +1,10 @@
 package io.metastore.node.access;
 
 import io.metastore.api.EtcdError;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.node.access.UnavailableException.Reason;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Decides which requests this member serves in its present state, whoever sends them. Every {@link
@@ -14,18 +16,25 @@ import java.util.function.BooleanSupplier;
  *   <li>A learner serves its status and local reads, unless it has {@code
  *       --learner-serves-clients}.
  *   <li>A member that the alarm CORRUPT names serves its status and what a repair needs.
+ *   <li>The members of a standby serve what {@link StandbyRules} says.
  * </ul>
  */
 public final class MemberGate {
     /** Admits everything. */
-    static final MemberGate OPEN = new MemberGate(() -> false, () -> false, () -> false);
+    static final MemberGate OPEN =
+            new MemberGate(() -> false, () -> false, () -> false, StandbyState::getDefaultInstance);
 
     private final BooleanSupplier recovering;
     private final BooleanSupplier learner;
     private final BooleanSupplier corrupt;
+    private final Supplier<StandbyState> standby;
 
     public MemberGate(
-            BooleanSupplier recovering, BooleanSupplier learner, BooleanSupplier corrupt) {
+            BooleanSupplier recovering,
+            BooleanSupplier learner,
+            BooleanSupplier corrupt,
+            Supplier<StandbyState> standby) {
+        this.standby = standby;
         this.recovering = recovering;
         this.learner = learner;
         this.corrupt = corrupt;
@@ -46,7 +55,12 @@ public final class MemberGate {
         return learner.getAsBoolean();
     }
 
-    /** Whether this member admits requests of all kinds. */
+    /** Whether the cluster is a primary or a standby. */
+    public StandbyState standby() {
+        return standby.get();
+    }
+
+    /** Whether this member admits the requests of all kinds that its cluster serves. */
     public boolean admitsAll() {
         return !isRecovering() && !learner.getAsBoolean() && !isCorrupt();
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.metastore.api.admin.RevisionAtRequest;
 import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.api.admin.SpaceRequest;
+import io.metastore.api.admin.StandbyStatusRequest;
 import io.metastore.api.admin.TopRequest;
 import io.metastore.api.admin.UpgradeStatusRequest;
 import io.metastore.api.admin.VersionRequest;
@@ -41,6 +42,7 @@ public enum RequestKind {
             Map.ofEntries(
                     Map.entry(StatusRequest.class, STATUS),
                     Map.entry(VersionRequest.class, STATUS),
+                    Map.entry(StandbyStatusRequest.class, STATUS),
                     Map.entry(UpgradeStatusRequest.class, STATUS),
                     Map.entry(TopRequest.class, STATUS),
                     Map.entry(AuthenticateRequest.class, STATUS),

@@ -7,6 +7,7 @@ import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.runtime.Failures;
+import io.metastore.node.runtime.StandbyException;
 import io.metastore.node.traffic.Activity;
 import io.metastore.watch.WatchPermission;
 import io.metastore.watch.WatchStream;
@@ -53,7 +54,7 @@ public final class WatchAccess {
      */
     private static @Nullable EtcdError ofMember(Throwable failure) {
         Throwable cause = Failures.cause(failure);
-        if (cause instanceof UnavailableException) {
+        if (cause instanceof UnavailableException || cause instanceof StandbyException) {
             return EtcdError.UNHEALTHY;
         }
         return cause instanceof EtcdException e && e.error() == EtcdError.NOT_SUPPORTED_FOR_LEARNER

@@ -15,7 +15,6 @@ import io.metastore.auth.PermissionCheck;
 import io.metastore.command.IdentifiedAnswer;
 import io.metastore.command.RequestIdentity;
 import io.metastore.node.access.Caller;
-import io.metastore.node.access.RequestKind;
 import io.metastore.node.admission.Admission;
 import io.metastore.node.replication.LinearizableReads;
 import java.util.concurrent.CompletableFuture;
@@ -132,7 +131,7 @@ public final class KvService {
     /** Completes when the applied state is recent enough for a read. */
     private CompletionStage<Void> upToDate(Message request, boolean serializable, Caller caller) {
         // Before the wait, which a member that rejects the read need not begin.
-        caller.admit(RequestKind.ofRead(request));
+        caller.admitRead(request);
         return serializable
                 ? CompletableFuture.completedFuture(null)
                 : reads.linearizable(caller.executor(), caller.trace());

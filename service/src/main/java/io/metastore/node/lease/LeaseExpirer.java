@@ -4,12 +4,12 @@ import io.metastore.command.Command;
 import io.metastore.command.LeaseClockTick;
 import io.metastore.command.LeaseExpiry;
 import io.metastore.lease.LeaseStore;
-import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.LeaseClock;
 import io.metastore.node.replication.Proposals;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /**
  * Expires leases while this member leads: it proposes the expiry of those whose time is up. It also
@@ -28,26 +28,31 @@ public final class LeaseExpirer {
 
     private final LeaseStore leases;
     private final LeaseClock clock;
-    private final Leadership leadership;
+    private final BooleanSupplier inCharge;
     private final Proposals proposals;
     private final Executor timer;
     private final AtomicInteger inFlight = new AtomicInteger();
 
+    /**
+     * @param inCharge whether this member leads, and its cluster is no standby
+     */
     public LeaseExpirer(
             LeaseStore leases,
             LeaseClock clock,
-            Leadership leadership,
+            BooleanSupplier inCharge,
             Proposals proposals,
             Executor timer) {
         this.leases = leases;
         this.clock = clock;
-        this.leadership = leadership;
+        this.inCharge = inCharge;
         this.proposals = proposals;
         this.timer = timer;
     }
 
     public void tick() {
-        if (!leadership.isSelf() || leases.isEmpty() || inFlight.get() >= COMMANDS_IN_FLIGHT_MAX) {
+        if (!inCharge.getAsBoolean()
+                || leases.isEmpty()
+                || inFlight.get() >= COMMANDS_IN_FLIGHT_MAX) {
             return;
         }
         long now = clock.nowMillis();

@@ -4,10 +4,10 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.command.Command;
-import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.Proposals;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.TaskScheduler;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ final class AutoCompaction {
 
     private final CompactionSchedule schedule;
     private final LongSupplier revision;
-    private final Leadership leadership;
+    private final BooleanSupplier inCharge;
     private final Proposals proposals;
     private final TaskScheduler timer;
 
@@ -28,11 +28,11 @@ final class AutoCompaction {
     AutoCompaction(
             AutoCompactionSettings settings,
             LongSupplier revision,
-            Leadership leadership,
+            BooleanSupplier inCharge,
             Proposals proposals,
             TaskScheduler timer) {
         this.revision = revision;
-        this.leadership = leadership;
+        this.inCharge = inCharge;
         this.proposals = proposals;
         this.timer = timer;
         this.schedule = CompactionSchedule.of(settings, nowMillis(), revision.getAsLong());
@@ -43,7 +43,7 @@ final class AutoCompaction {
     }
 
     private void tick() {
-        boolean leads = leadership.isSelf() && !underWay;
+        boolean leads = inCharge.getAsBoolean() && !underWay;
         schedule.tick(nowMillis(), revision.getAsLong(), leads).ifPresent(this::compact);
         start();
     }

@@ -2,9 +2,9 @@ package io.metastore.node.maintenance;
 
 import io.metastore.mvcc.MvccStore;
 import io.metastore.node.admission.Admission;
-import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.Proposals;
 import io.metastore.node.runtime.NodeEnvironment;
+import java.util.function.BooleanSupplier;
 
 /**
  * Removes old versions: moves the compact revision automatically if the settings ask for it, and
@@ -15,10 +15,13 @@ public final class Compaction {
     private final CompactionRunner runner;
     private final AutoCompaction automatic;
 
+    /**
+     * @param inCharge whether this member leads, and its cluster is no standby
+     */
     public Compaction(
             CompactionSettings settings,
             MvccStore keys,
-            Leadership leadership,
+            BooleanSupplier inCharge,
             Proposals proposals,
             NodeEnvironment environment) {
         this.settings = settings;
@@ -29,7 +32,7 @@ public final class Compaction {
                 new AutoCompaction(
                         settings.automatic(),
                         keys::revision,
-                        leadership,
+                        inCharge,
                         proposals,
                         environment.timer());
     }

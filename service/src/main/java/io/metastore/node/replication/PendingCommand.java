@@ -5,6 +5,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.apply.EntryEncoder;
 import io.metastore.apply.Outcome;
 import io.metastore.mvcc.AnswerRoom;
+import io.metastore.node.runtime.StandbyException;
 import io.metastore.tracing.Phase;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -115,6 +116,8 @@ final class PendingCommand {
             answer.completeExceptionally(EtcdError.ANSWER_TOO_LARGE.exception());
         } else if (outcome instanceof Outcome.Refused refused) {
             answer.completeExceptionally(refused.error().exception());
+        } else if (outcome instanceof Outcome.NotPrimary standby) {
+            answer.completeExceptionally(new StandbyException(standby.primary()));
         }
     }
 

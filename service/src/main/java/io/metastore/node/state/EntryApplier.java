@@ -46,6 +46,7 @@ public final class EntryApplier {
                             meter.commands());
             meter.commit(batch);
         }
+        stores.standby().publish();
         meter.applied(entry, result);
         notifyWatchers(result);
         proposals.applied(entry.proposerId(), entry.sequence(), result.outcomes());

@@ -10,6 +10,7 @@ import io.metastore.level.LevelStore;
 import io.metastore.member.MemberStore;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.node.runtime.CorruptionGuard;
+import io.metastore.standby.StandbyStore;
 import io.metastore.watch.History;
 
 /** The replicated state: one store for each kind of data, all over one engine. */
@@ -37,6 +38,10 @@ public record Stores(StateStorage storage, StateStores state) {
 
     public LevelStore level() {
         return state.level();
+    }
+
+    public StandbyStore standby() {
+        return state.standby();
     }
 
     /** Users and roles. */

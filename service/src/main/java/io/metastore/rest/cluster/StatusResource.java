@@ -40,7 +40,8 @@ public final class StatusResource {
             long term,
             List<MemberWithState> members,
             int level,
-            int targetLevel) {}
+            int targetLevel,
+            StandbyJson standby) {}
 
     public record OwnStatus(
             String id,
@@ -80,7 +81,8 @@ public final class StatusResource {
                         own.getRaftTerm(),
                         states.of(members).toList(),
                         states.highest(members, VersionResponse::getLevel),
-                        states.highest(members, known -> known.getProgram().getHighestLevel()));
+                        states.highest(members, known -> known.getProgram().getHighestLevel()),
+                        StandbyJson.of(node.services().standby().status().now()));
         return AtRevision.of(
                 own.getHeader(),
                 new Status(

@@ -1,7 +1,7 @@
 package io.metastore.rest.events;
 
 import io.metastore.api.EtcdError;
-import io.metastore.node.access.RequestKind;
+import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.exchange.Reply;
@@ -38,7 +38,7 @@ public final class EventEndpoints {
 
     private Reply reply(EventOptions options) {
         // The stream would end too, but could not tell the reason.
-        options.caller().admit(RequestKind.READ);
+        options.caller().admitRead(WatchCreateRequest.getDefaultInstance());
         return exchange -> {
             if (exchange.isHead()) {
                 EventStream.begin(exchange, exchange.revision()).end();

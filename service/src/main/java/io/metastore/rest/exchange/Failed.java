@@ -6,6 +6,7 @@ import io.metastore.api.EtcdException;
 import io.metastore.input.InvalidInputException;
 import io.metastore.node.access.UnavailableException;
 import io.metastore.node.runtime.Failures;
+import io.metastore.node.runtime.StandbyException;
 import io.metastore.rest.json.JsonText;
 import io.metastore.rest.problem.EtcdProblems;
 import io.metastore.rest.problem.Problem;
@@ -40,6 +41,9 @@ public record Failed(Problem problem) implements Reply {
             return new Failed(EtcdProblems.of(known.error()));
         }
         if (cause instanceof UnavailableException rejection) {
+            return new Failed(EtcdProblems.of(rejection));
+        }
+        if (cause instanceof StandbyException rejection) {
             return new Failed(EtcdProblems.of(rejection));
         }
         if (cause instanceof CancellationException) {

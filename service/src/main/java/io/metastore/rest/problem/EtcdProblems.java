@@ -2,6 +2,7 @@ package io.metastore.rest.problem;
 
 import io.metastore.api.EtcdError;
 import io.metastore.node.access.UnavailableException;
+import io.metastore.node.runtime.StandbyException;
 
 /** The problem for each error of the node. */
 public final class EtcdProblems {
@@ -23,11 +24,15 @@ public final class EtcdProblems {
         return of(code, String.valueOf(rejection.getMessage()), NOT_APPLIED);
     }
 
+    public static Problem of(StandbyException rejection) {
+        return of(ProblemCode.STANDBY, String.valueOf(rejection.getMessage()), NOT_APPLIED);
+    }
+
     private static Problem of(ProblemCode code, String detail, String outcome) {
         Problem problem =
                 Problem.of(code, detail).with(json -> json.writeStringField("outcome", outcome));
         return switch (code) {
-            case TOO_MANY_REQUESTS, NO_LEADER, RECOVERING, LEARNER, DRAINING ->
+            case TOO_MANY_REQUESTS, NO_LEADER, RECOVERING, LEARNER, STANDBY, DRAINING ->
                     problem.withHeader(RETRY_AFTER, "1");
             case CORRUPT -> problem.withHeader(RETRY_AFTER, "60");
             default -> problem;

@@ -86,6 +86,10 @@ public enum ProblemCode {
             "This member is a learner",
             "Send the request to a voter. A learner serves only its status, backups and reads"
                     + " with serializable=true."),
+    STANDBY(
+            503,
+            "This cluster is a standby",
+            "Send the request to the primary, which the detail names. A standby serves events and reads with serializable=true."),
     DRAINING(503, "This member is stopping", "Send the request to another member."),
     CORRUPT(
             503,

@@ -16,7 +16,7 @@ final class LeaseExpirerTest {
             new LeaseExpirer(
                     member.leases,
                     member.clock,
-                    member.leadership,
+                    member.leadership::isSelf,
                     member.proposals,
                     Runnable::run);
 

@@ -80,7 +80,7 @@ final class AutoCompactionTest {
         new AutoCompaction(
                         settings,
                         member.store::revision,
-                        member.leadership,
+                        member.leadership::isSelf,
                         member.proposals,
                         member.timer.scheduler())
                 .start();

@@ -42,7 +42,7 @@ final class CompactionTest {
                     new Compaction(
                             new CompactionSettings(100, 1, NEVER),
                             new MvccStore(slowEngine()),
-                            member.leadership,
+                            member.leadership::isSelf,
                             member.proposals,
                             environment);
             compaction.wake();

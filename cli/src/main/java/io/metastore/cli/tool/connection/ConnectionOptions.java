@@ -83,7 +83,7 @@ public final class ConnectionOptions {
 
     @Mixin private TlsOptions tls = new TlsOptions();
 
-    @Mixin private final UserOptions user = new UserOptions();
+    @Mixin private UserOptions user = new UserOptions();
 
     /**
      * The options of a command that reads its flags itself, and signs in itself.
@@ -103,6 +103,36 @@ public final class ConnectionOptions {
         options.keepAliveTime = GoDuration.parse(flags.apply("keepalive-time"));
         options.keepAliveTimeout = GoDuration.parse(flags.apply("keepalive-timeout"));
         options.tls = TlsOptions.of(flags);
+        return options;
+    }
+
+    /**
+     * The options for a second cluster, with the same timeouts.
+     *
+     * @param flags the values of its flags for TLS and its user, as for {@link #of}
+     */
+    public ConnectionOptions forOther(List<Endpoint> others, UnaryOperator<String> flags) {
+        return with(
+                others,
+                TlsOptions.of(flags),
+                UserOptions.of(flags.apply("user"), flags.apply("password")));
+    }
+
+    /** The same options with the user of other ones. */
+    public ConnectionOptions withUserOf(ConnectionOptions other) {
+        return with(endpoints, tls, other.user);
+    }
+
+    private ConnectionOptions with(
+            List<Endpoint> newEndpoints, TlsOptions newTls, UserOptions newUser) {
+        var options = new ConnectionOptions();
+        options.endpoints = newEndpoints;
+        options.dialTimeout = dialTimeout;
+        options.commandTimeout = commandTimeout;
+        options.keepAliveTime = keepAliveTime;
+        options.keepAliveTimeout = keepAliveTimeout;
+        options.tls = newTls;
+        options.user = newUser;
         return options;
     }
 

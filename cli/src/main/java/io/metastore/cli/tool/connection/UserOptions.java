@@ -19,6 +19,13 @@ final class UserOptions {
             description = "Password of --user. ETCDCTL_PASSWORD keeps it out of the process list.")
     private String password = "";
 
+    static UserOptions of(String user, String password) {
+        var options = new UserOptions();
+        options.user = user;
+        options.password = password;
+        return options;
+    }
+
     /**
      * The request to sign in with; empty if no user is given.
      *

@@ -2,21 +2,12 @@ package io.metastore.cli.tool.feed;
 
 import io.metastore.cli.tool.ByteSize;
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.Reasons;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
-import io.metastore.log.ControlCharacters;
-import java.io.IOException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What an agent tells the world: its log, its metrics and whether it is ready. Any thread. */
-public final class AgentStatus {
-    private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
+public final class AgentStatus implements StatusServer.Pages {
 
     /** Beyond three intervals. */
     private static final long READY_MARGIN_MILLIS = 10_000;
@@ -26,38 +17,23 @@ public final class AgentStatus {
     final AtomicLong timelines = new AtomicLong();
     volatile boolean writing;
 
-    private final Console console;
+    private final AgentLog log;
     private final AgentSettings settings;
     private final long startMillis = System.currentTimeMillis();
-    private final AtomicLong failures = new AtomicLong();
+
     private volatile SegmentHeader restorable = SegmentHeader.getDefaultInstance();
-    private final Set<String> logged = new HashSet<>();
-    private long loggedSinceNanos = System.nanoTime();
 
     public AgentStatus(Console console, AgentSettings settings) {
-        this.console = console;
+        this.log = new AgentLog(console);
         this.settings = settings;
     }
 
     public void log(String message) {
-        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        console.err().println(now + " " + ControlCharacters.escaped(message));
-        console.err().flush();
+        log.log(message);
     }
 
-    /** Something failed that is tried again. The same failure is logged once a minute. */
-    synchronized void failed(String doing, Exception failure) {
-        failures.incrementAndGet();
-        String reason =
-                failure instanceof IOException file ? Reasons.of(file) : failure.getMessage();
-        String message = "cannot %s: %s".formatted(doing, reason == null ? failure : reason);
-        if (System.nanoTime() - loggedSinceNanos > REPEAT_NANOS) {
-            logged.clear();
-            loggedSinceNanos = System.nanoTime();
-        }
-        if (logged.add(message)) {
-            log(message);
-        }
+    void failed(String doing, Exception failure) {
+        log.failed(doing, failure);
     }
 
     /** The location has this segment. */
@@ -81,20 +57,22 @@ public final class AgentStatus {
         return Math.max(0, System.currentTimeMillis() - (until == 0 ? startMillis : until));
     }
 
-    boolean isReady() {
+    @Override
+    public boolean isReady() {
         return restorable.hasBase()
                 && ageMillis() <= 3 * settings.interval().toMillis() + READY_MARGIN_MILLIS;
     }
 
-    String readiness() {
+    @Override
+    public String readiness() {
         return restorable.hasBase()
                 ? "%s: the newest point that can be restored is %d s old\n"
                         .formatted(isReady() ? "ok" : "behind", ageMillis() / 1000)
                 : "nothing can be restored yet\n";
     }
 
-    /** In the text format of Prometheus. */
-    String metrics() {
+    @Override
+    public String metrics() {
         SegmentHeader last = restorable;
         return metric(
                         "restorable_age_seconds",
@@ -132,15 +110,10 @@ public final class AgentStatus {
                 + metric("gaps_total", gaps, "Times that revisions were missed.")
                 + metric(
                         "timelines_total", timelines, "Times that the cluster had another history.")
-                + metric("failures_total", failures, "Failures that were tried again.");
+                + metric("failures_total", log.failures(), "Failures that were tried again.");
     }
 
     private static String metric(String name, Number value, String help) {
-        return "# HELP %1$s %2$s\n# TYPE %1$s %3$s\n%1$s %4$s\n"
-                .formatted(
-                        "metastore_backup_" + name,
-                        help,
-                        name.endsWith("_total") ? "counter" : "gauge",
-                        value);
+        return StatusServer.metric("metastore_backup_" + name, value, help);
     }
 }

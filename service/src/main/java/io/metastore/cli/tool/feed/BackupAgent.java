@@ -174,7 +174,7 @@ public final class BackupAgent {
                                 member.channel(),
                                 cluster,
                                 writer.state().getPosition(),
-                                settings.period(),
+                                new FeedReader.Pace(settings.period(), true),
                                 (step, position) -> take(step, position, endpoint))) {
                     reader = feed;
                     reading = false;

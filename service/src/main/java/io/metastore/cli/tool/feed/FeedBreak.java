@@ -1,13 +1,13 @@
 package io.metastore.cli.tool.feed;
 
 /** The feed cannot continue at its position. The message says why. */
-final class FeedBreak extends Exception {
+public final class FeedBreak extends Exception {
     private static final long serialVersionUID = 1L;
 
     /** Whether the cluster has another history, and not only a gap. */
-    final boolean otherHistory;
+    public final boolean otherHistory;
 
-    FeedBreak(boolean otherHistory, String reason) {
+    public FeedBreak(boolean otherHistory, String reason) {
         super(reason);
         this.otherHistory = otherHistory;
     }

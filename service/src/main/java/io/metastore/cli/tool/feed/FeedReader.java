@@ -1,13 +1,9 @@
 package io.metastore.cli.tool.feed;
 
 import com.google.protobuf.ByteString;
-import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.Status;
-import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.BlockingClientCall;
-import io.grpc.stub.ClientCalls;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AuthGrpc;
 import io.metastore.api.etcdserverpb.AuthStatusRequest;
@@ -15,8 +11,6 @@ import io.metastore.api.etcdserverpb.AuthStatusResponse;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.ResponseHeader;
-import io.metastore.api.etcdserverpb.WatchCreateRequest;
-import io.metastore.api.etcdserverpb.WatchGrpc;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
@@ -30,8 +24,8 @@ import java.io.OutputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * the same ID and the same revisions with other events. Used by one thread. After a failure, which
  * is a {@link StatusRuntimeException}, a new reader continues at the last position.
  */
-final class FeedReader implements AutoCloseable {
+public final class FeedReader implements AutoCloseable {
     /** No cluster makes this many revisions unseen, but a restore adds them. */
     private static final long RESTORE_JUMP = 1_000_000_000;
 
@@ -51,11 +45,11 @@ final class FeedReader implements AutoCloseable {
     private static final long LEAD_MILLIS = 50;
 
     private static final long SILENCE_MILLIS_MAX = 30_000;
-    private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
+    private static final int BATCH_BYTES = 512 * 1024;
 
     /** Receives the steps of the feed. */
     @FunctionalInterface
-    interface Receiver {
+    public interface Receiver {
         /**
          * Receives one step.
          *
@@ -63,6 +57,14 @@ final class FeedReader implements AutoCloseable {
          */
         void accept(Changes step, Position position) throws IOException;
     }
+
+    /**
+     * How a feed is read.
+     *
+     * @param period the time between marks
+     * @param strict whether it is a gap if the revision of the position cannot be read again
+     */
+    public record Pace(Duration period, boolean strict) {}
 
     private final Channel channel;
     private final ConnectionOptions options;
@@ -87,18 +89,13 @@ final class FeedReader implements AutoCloseable {
 
     /**
      * @param from the default instance to begin at the current revision
-     * @param period the time between marks
      */
-    FeedReader(
-            Channel channel,
-            ConnectionOptions options,
-            Position from,
-            Duration period,
-            Receiver receiver)
+    public FeedReader(
+            Channel channel, ConnectionOptions options, Position from, Pace pace, Receiver receiver)
             throws FeedBreak, InterruptedException {
         this.channel = channel;
         this.options = options;
-        this.periodMillis = period.toMillis();
+        this.periodMillis = pace.period().toMillis();
         this.receiver = receiver;
         this.leases = new LeaseFeed(channel, options);
         ResponseHeader now = current();
@@ -110,13 +107,15 @@ final class FeedReader implements AutoCloseable {
                             .setRevision(now.getRevision())
                             .build();
         } else {
-            checkContinues(now);
+            checkContinues(now, pace.strict());
         }
         checking = position.getRevision() > Math.max(1, compactRevision);
-        watch = watch(ALL, position.getRevision() + (checking ? 0 : 1));
+        watch =
+                Replies.watch(
+                        channel, options, Replies.ALL, position.getRevision() + (checking ? 0 : 1));
     }
 
-    private void checkContinues(ResponseHeader now) throws FeedBreak {
+    private void checkContinues(ResponseHeader now, boolean strict) throws FeedBreak {
         long last = position.getRevision();
         if (now.getClusterId() != position.getClusterId()) {
             throw new FeedBreak(true, "the cluster has another ID");
@@ -126,26 +125,42 @@ final class FeedReader implements AutoCloseable {
                     true, "the revision went from %d to %d".formatted(last, now.getRevision()));
         }
         // At the compact revision itself, etcd may have lost deletions.
-        if (compactRevision >= Math.max(2, last)) {
+        if (compactRevision >= Math.max(2, strict ? last : last + 1)) {
             throw new FeedBreak(
                     false,
-                    "the cluster is compacted up to revision %d, and the backup has reached %d"
-                            .formatted(compactRevision, last));
+                    "the cluster is compacted up to revision %d, and the %s has reached %d"
+                            .formatted(compactRevision, strict ? "backup" : "standby", last));
         }
     }
 
     /** The version of the users at the last mark. */
-    AccessVersion access() {
+    public AccessVersion access() {
         return access;
     }
 
     /** Lets the next mark name all leases. */
-    void repeatLeases() {
+    public void repeatLeases() {
         leases.repeatAll();
     }
 
+    /** The revision of the cluster when it was last asked. */
+    public long clusterRevision() {
+        return mark == null ? position.getRevision() : mark.getRevision();
+    }
+
+    /** Reads the next mark as soon as possible, with the present leases. */
+    public void hurry() {
+        markDueMillis = 0;
+        leases.listNext();
+    }
+
+    /** Whether a mark has been read, and waits for its events. */
+    public boolean hasMark() {
+        return mark != null;
+    }
+
     /** Passes on what arrives next. Waits at most for the time between two marks. */
-    void poll() throws FeedBreak, IOException, InterruptedException {
+    public void poll() throws FeedBreak, IOException, InterruptedException {
         long wait = markDueMillis - System.currentTimeMillis();
         if (mark == null && open == null && (wait <= 0 || wait > periodMillis)) {
             mark = readMark();
@@ -153,24 +168,38 @@ final class FeedReader implements AutoCloseable {
             return;
         }
         wait = mark == null && open == null ? wait : periodMillis;
-        WatchResponse response = next(watch, wait);
+        WatchResponse response = Replies.next(watch, wait);
         silentMillis = response == null && (mark != null || open != null) ? silentMillis + wait : 0;
         if (silentMillis > SILENCE_MILLIS_MAX) {
-            throw failure("the watch has stalled");
+            throw Replies.failure("the watch has stalled");
         }
         if (response != null) {
-            take(response);
+            // Each question for new leases costs a round trip, so one serves all that has arrived.
+            List<WatchResponse> arrived = new ArrayList<>();
+            for (long bytes = 0;
+                    response != null;
+                    response = bytes < BATCH_BYTES ? Replies.next(watch, 0) : null) {
+                arrived.add(response);
+                bytes += response.getSerializedSize();
+            }
+            leases.learn(
+                    arrived.stream()
+                            .flatMap(each -> each.getEventsList().stream())
+                            .map(event -> event.getKv().getLease()));
+            for (WatchResponse each : arrived) {
+                take(each);
+            }
         }
     }
 
     private void take(WatchResponse response) throws FeedBreak, IOException {
         if (response.getCanceled()) {
-            throw failure(
+            throw Replies.failure(
                     response.getCompactRevision() > 0
                             ? "the watch fell behind a compaction"
                             : "the watch was cancelled: " + response.getCancelReason());
         }
-        leases.learn(response.getEventsList().stream().map(event -> event.getKv().getLease()));
+
         for (Event event : response.getEventsList()) {
             long revision = event.getKv().getModRevision();
             if (open != null && open.getRevision() != revision) {
@@ -235,20 +264,21 @@ final class FeedReader implements AutoCloseable {
 
     /** The time is read last, so that the mark contains nothing that happened after it. */
     private Changes readMark() throws InterruptedException {
-        AuthStatusResponse auth =
-                options.limited(AuthGrpc.newBlockingStub(channel))
+        var asked =
+                options.limited(AuthGrpc.newFutureStub(channel))
                         .authStatus(AuthStatusRequest.getDefaultInstance());
+        Changes.Builder next = Changes.newBuilder();
+        leases.list(next);
+        ResponseHeader now = current();
+        AuthStatusResponse auth = Replies.await(asked);
         access =
                 AccessVersion.newBuilder()
                         .setRevision(auth.getAuthRevision())
                         .setEnabled(auth.getEnabled())
                         .build();
-        Changes.Builder next = Changes.newBuilder();
-        leases.list(next);
-        ResponseHeader now = current();
         if (now.getClusterId() != position.getClusterId()
                 || now.getRevision() < position.getRevision()) {
-            throw failure("another cluster responds");
+            throw Replies.failure("another cluster responds");
         }
         long time = System.currentTimeMillis();
         long lead = Math.min(LEAD_MILLIS, periodMillis / 2);
@@ -267,7 +297,7 @@ final class FeedReader implements AutoCloseable {
                 return options.limited(KVGrpc.newBlockingStub(channel))
                         .range(
                                 RangeRequest.newBuilder()
-                                        .setKey(ALL)
+                                        .setKey(Replies.ALL)
                                         .setCountOnly(true)
                                         .setRevision(oldest)
                                         .build())
@@ -283,13 +313,13 @@ final class FeedReader implements AutoCloseable {
 
     /** Only the rejection of a watch tells the compact revision cheaply. */
     private long compactRevisionAfter(long compacted) throws InterruptedException {
-        var probe = watch(ByteString.EMPTY, compacted);
+        var probe = Replies.watch(channel, options, ByteString.EMPTY, compacted);
         try {
             while (true) {
-                WatchResponse response = next(probe, options.commandTimeout().toMillis());
+                WatchResponse response = Replies.next(probe, options.commandTimeout().toMillis());
                 if (response == null
                         || (response.getCanceled() && response.getCompactRevision() == 0)) {
-                    throw failure("the member does not tell its compact revision");
+                    throw Replies.failure("the member does not tell its compact revision");
                 }
                 if (response.getCompactRevision() > 0) {
                     return response.getCompactRevision();
@@ -298,49 +328,6 @@ final class FeedReader implements AutoCloseable {
         } finally {
             probe.cancel("done", null);
         }
-    }
-
-    private BlockingClientCall<WatchRequest, WatchResponse> watch(ByteString end, long revision)
-            throws InterruptedException {
-        var call =
-                ClientCalls.blockingBidiStreamingCall(
-                        channel, WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
-        var create =
-                WatchCreateRequest.newBuilder()
-                        .setKey(ALL)
-                        .setRangeEnd(end)
-                        .setStartRevision(revision)
-                        .setFragment(true);
-        try {
-            call.write(
-                    WatchRequest.newBuilder().setCreateRequest(create).build(),
-                    options.commandTimeout().toMillis(),
-                    TimeUnit.MILLISECONDS);
-            return call;
-        } catch (StatusException | TimeoutException e) {
-            throw Status.fromThrowable(e).asRuntimeException();
-        }
-    }
-
-    /** Null if nothing arrives in time. */
-    private static @Nullable WatchResponse next(
-            BlockingClientCall<WatchRequest, WatchResponse> call, long millis)
-            throws InterruptedException {
-        try {
-            WatchResponse response = call.read(millis, TimeUnit.MILLISECONDS);
-            if (response == null) {
-                throw failure("the member has ended the watch");
-            }
-            return response;
-        } catch (TimeoutException quiet) {
-            return null;
-        } catch (StatusException e) {
-            throw e.getStatus().asRuntimeException();
-        }
-    }
-
-    private static StatusRuntimeException failure(String reason) {
-        return Status.ABORTED.withDescription(reason).asRuntimeException();
     }
 
     @Override

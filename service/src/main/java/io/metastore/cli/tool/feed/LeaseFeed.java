@@ -37,6 +37,7 @@ final class LeaseFeed {
 
     private final Set<Long> unnamed = new HashSet<>();
     private boolean allWanted = true;
+    private boolean listWanted;
     private long listedNanos;
 
     LeaseFeed(Channel channel, ConnectionOptions options) {
@@ -47,6 +48,11 @@ final class LeaseFeed {
     /** Lets the next mark name all leases. */
     void repeatAll() {
         allWanted = true;
+    }
+
+    /** Lets the next mark list the leases, however many there are. */
+    void listNext() {
+        listWanted = true;
     }
 
     /** Asks for the TTLs of those leases that are new. */
@@ -94,7 +100,10 @@ final class LeaseFeed {
      * the deletions of the leases that have ended.
      */
     void list(Changes.Builder mark) {
-        if (!allWanted && ttls.size() > FEW && System.nanoTime() - listedNanos < LIST_NANOS) {
+        if (!allWanted
+                && !listWanted
+                && ttls.size() > FEW
+                && System.nanoTime() - listedNanos < LIST_NANOS) {
             return;
         }
         Set<Long> listed =
@@ -106,6 +115,7 @@ final class LeaseFeed {
                         .map(LeaseStatus::getID)
                         .collect(Collectors.toSet());
         listedNanos = System.nanoTime();
+        listWanted = false;
         ttls.keySet().stream().filter(id -> !listed.contains(id)).forEach(mark::addEndedLeases);
         // One that was gone, and is listed, has been granted again.
         ttls.entrySet()

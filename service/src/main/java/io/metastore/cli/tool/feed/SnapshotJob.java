@@ -25,17 +25,19 @@ import org.jspecify.annotations.Nullable;
  * Takes a snapshot while the feed goes on: for a base, or only for the users, whose passwords
  * etcd's API does not show. It has its own connection, so it outlasts that of the feed.
  */
-final class SnapshotJob {
+public final class SnapshotJob {
     /**
+     * What the job has got.
+     *
      * @param base null if only the users were wanted
      * @param doneMillis marks from this time on may have the users
      */
-    record Result(@Nullable Base base, Access access, long doneMillis) {}
+    public record Result(@Nullable Base base, Access access, long doneMillis) {}
 
     /** The users in the snapshot are at least as new as this. */
-    final AccessVersion version;
+    public final AccessVersion version;
 
-    final long startMillis = System.currentTimeMillis();
+    public final long startMillis = System.currentTimeMillis();
     private final long firstSegment;
     private final long revision;
     private final FutureTask<Result> task;
@@ -48,7 +50,7 @@ final class SnapshotJob {
      *     by the job
      * @param location null if only the users are wanted
      */
-    SnapshotJob(
+    public SnapshotJob(
             Connection member,
             SegmentHeaderOrBuilder feed,
             AccessVersion version,
@@ -96,7 +98,7 @@ final class SnapshotJob {
     }
 
     /** Null while the job runs. */
-    @Nullable Result result() throws ExecutionException {
+    public @Nullable Result result() throws ExecutionException {
         try {
             return task.isDone() ? task.get() : null;
         } catch (InterruptedException e) {
@@ -105,7 +107,7 @@ final class SnapshotJob {
         }
     }
 
-    void cancel() {
+    public void cancel() {
         task.cancel(true);
         member.close();
     }

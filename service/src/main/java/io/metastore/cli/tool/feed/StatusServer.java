@@ -2,20 +2,35 @@ package io.metastore.cli.tool.feed;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.metastore.cli.tool.Reasons;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 
 /** Serves {@code /metrics}, {@code /readyz} and {@code /livez} of an agent. */
 public final class StatusServer implements AutoCloseable {
     private static final int THREADS = 4;
 
+    /** What an agent shows. */
+    public interface Pages {
+        /** In the text format of Prometheus. */
+        String metrics();
+
+        boolean isReady();
+
+        String readiness();
+    }
+
     private final HttpServer server;
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
 
-    public StatusServer(InetSocketAddress address, AgentStatus status) throws IOException {
+    public StatusServer(InetSocketAddress address, Pages status) throws IOException {
         // In seconds. Otherwise, silent clients would keep the threads forever.
         System.setProperty("sun.net.httpserver.maxReqTime", "5");
         server = HttpServer.create(address, 0);
@@ -24,11 +39,37 @@ public final class StatusServer implements AutoCloseable {
         server.start();
     }
 
+    /** Serves at the URL of {@code --listen-metrics-url}; null without one. */
+    public static @Nullable StatusServer at(@Nullable URI listen, Pages status) {
+        if (listen == null) {
+            return null;
+        }
+        if (!"http".equals(listen.getScheme())
+                || listen.getHost() == null
+                || listen.getPort() < 0
+                || listen.getPort() > 0xffff) {
+            throw new ToolUsageException(
+                    "--listen-metrics-url: expected a URL such as http://127.0.0.1:2381");
+        }
+        try {
+            return new StatusServer(
+                    new InetSocketAddress(listen.getHost(), listen.getPort()), status);
+        } catch (IOException e) {
+            throw new ToolFailure("cannot listen on %s: %s".formatted(listen, Reasons.of(e)), e);
+        }
+    }
+
+    /** The lines of one metric. */
+    public static String metric(String name, Number value, String help) {
+        return "# HELP %1$s %2$s\n# TYPE %1$s %3$s\n%1$s %4$s\n"
+                .formatted(name, help, name.endsWith("_total") ? "counter" : "gauge", value);
+    }
+
     public int port() {
         return server.getAddress().getPort();
     }
 
-    private static void respond(HttpExchange exchange, AgentStatus status) throws IOException {
+    private static void respond(HttpExchange exchange, Pages status) throws IOException {
         try (exchange) {
             switch (exchange.getRequestURI().getPath()) {
                 case "/metrics" -> send(exchange, 200, status.metrics());

@@ -2,9 +2,7 @@ package io.metastore.cli.tool.snapshot;
 
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
-import io.metastore.cli.tool.Reasons;
 import io.metastore.cli.tool.ToolContext;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.feed.AgentSettings;
@@ -15,7 +13,6 @@ import io.metastore.continuous.Location;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.text.Times;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -108,7 +105,7 @@ public final class BackupRunCommand implements Callable<Integer> {
         // Wrong flags and unreadable certificates do not get better by trying again.
         connection.connect(connection.endpoints().get(0)).close();
         var status = new AgentStatus(context.console(), settings);
-        try (StatusServer server = serve(status)) {
+        try (StatusServer server = StatusServer.at(listen, status)) {
             if (server != null) {
                 status.log("serving /metrics and /readyz on port " + server.port());
             }
@@ -141,25 +138,6 @@ public final class BackupRunCommand implements Callable<Integer> {
             var unused = done.tryAcquire(2 * BackupAgent.DRAIN.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private @Nullable StatusServer serve(AgentStatus status) {
-        if (listen == null) {
-            return null;
-        }
-        if (!"http".equals(listen.getScheme())
-                || listen.getHost() == null
-                || listen.getPort() < 0
-                || listen.getPort() > 0xffff) {
-            throw new ToolUsageException(
-                    "--listen-metrics-url: expected a URL such as http://127.0.0.1:2381");
-        }
-        try {
-            return new StatusServer(
-                    new InetSocketAddress(listen.getHost(), listen.getPort()), status);
-        } catch (IOException e) {
-            throw new ToolFailure("cannot listen on %s: %s".formatted(listen, Reasons.of(e)), e);
         }
     }
 

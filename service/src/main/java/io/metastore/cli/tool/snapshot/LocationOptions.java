@@ -21,12 +21,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options for the location of a continuous backup. */
-final class LocationOptions {
+public final class LocationOptions {
     static final String DESCRIPTION = "A directory or s3://bucket/prefix.";
 
     /** The work of a command. */
     @FunctionalInterface
-    interface Use<T> {
+    public interface Use<T> {
         T of(Shelf shelf, @Nullable BackupKey key) throws IOException;
     }
 
@@ -61,7 +61,7 @@ final class LocationOptions {
     }
 
     /** Opens a location, and explains errors to users. */
-    <T> T use(String location, Use<T> use) {
+    public <T> T use(String location, Use<T> use) {
         try (Shelf shelf = shelf(location)) {
             return use.of(shelf, key());
         } catch (IOException e) {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Where a command keeps its temporary files. */
-final class WorkOption {
+public final class WorkOption {
     @Option(
             names = "--work-dir",
             paramLabel = "<dir>",
@@ -16,7 +16,7 @@ final class WorkOption {
                             + " encrypted (default: TMPDIR or /tmp).")
     private @Nullable Path parent;
 
-    WorkDirectory open() throws IOException {
+    public WorkDirectory open() throws IOException {
         String usual = System.getenv().getOrDefault("TMPDIR", "");
         return new WorkDirectory(
                 parent != null

@@ -1,0 +1,180 @@
+package io.metastore.apply;
+
+import io.metastore.api.admin.ChangeModeRequest;
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.Promotion;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.command.ModeChange;
+import io.metastore.command.StandbyOutcome;
+import io.metastore.engine.WriteBatch;
+import io.metastore.mvcc.HistoryRows;
+import io.metastore.mvcc.TimeWriter;
+import io.metastore.mvcc.row.ChangeKind;
+import io.metastore.mvcc.row.HistoryKey;
+import io.metastore.mvcc.row.MetaRows;
+import io.metastore.standby.StandbyStore;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Applies one change of the mode. Each names the epoch that it expects and begins another one, so
+ * of two commands that have read the same state, only one succeeds (ADR 0060).
+ */
+final class ModeApplier {
+    /**
+     * A forced promotion continues at a multiple of this, at least so far ahead, as a restore does.
+     */
+    private static final long REVISION_JUMP = 1_000_000_000;
+
+    private final ApplyContext context;
+    private final StateStores stores;
+    private final WriteBatch batch;
+    private final StandbyState state;
+    private final long revision;
+
+    ModeApplier(ApplyContext context, StateStores stores) {
+        this.context = context;
+        this.stores = stores;
+        this.batch = context.batch();
+        this.state = stores.standby().applied();
+        this.revision = MetaRows.revision(batch);
+    }
+
+    StandbyOutcome apply(ModeChange change) {
+        ChangeModeRequest request = change.getRequest();
+        String rejection =
+                request.getExpectedEpoch() == state.getEpoch()
+                        ? rejection(request)
+                        : "another command has changed the cluster meanwhile";
+        if (rejection.isEmpty()) {
+            StandbyState.Builder next = next(request);
+            if (request.getAction() != Action.SEAL) {
+                StandbyStore.deleteParts(batch);
+                next.setEpoch(change.getEpoch()).clearSequence().clearWaitingBytes();
+            }
+            stores.standby().put(batch, next.build());
+        }
+        return StandbyOutcomes.of(batch, rejection);
+    }
+
+    private String rejection(ChangeModeRequest request) {
+        Mode mode = state.getMode();
+        return switch (request.getAction()) {
+            case FOLLOW ->
+                    unless(
+                            mode != Mode.PRIMARY || isNew(),
+                            "the cluster is a primary that has been used; only an empty one can become a standby");
+            case YIELD ->
+                    unless(
+                            mode == Mode.PRIMARY
+                                    || (state.getYielded()
+                                            && state.getPrimaryClusterId()
+                                                    == request.getPrimaryClusterId()),
+                            "the cluster is the standby of " + state.getPrimary());
+            case RESUME -> unless(state.getYielded(), "the cluster is not in a switch");
+            case CANCEL -> unless(mode != Mode.PRIMARY, "the cluster is a primary");
+            case SEAL, PROMOTE ->
+                    mode != Mode.STANDBY || state.getYielded()
+                            ? "the cluster is not a standby that follows"
+                            : unless(
+                                    revision == request.getRevision(),
+                                    "the standby is at revision "
+                                            + revision
+                                            + ", not "
+                                            + request.getRevision());
+            case FORCE_PROMOTE ->
+                    unless(
+                            mode == Mode.STANDBY,
+                            mode == Mode.PRIMARY
+                                    ? "the cluster is a primary"
+                                    : "the cluster has not finished its first copy; restore a backup instead");
+            case UNSPECIFIED, UNRECOGNIZED -> "the action is unknown";
+        };
+    }
+
+    private static String unless(boolean allowed, String rejection) {
+        return allowed ? "" : rejection;
+    }
+
+    private boolean isNew() {
+        return state.getEpoch() == 0
+                && revision == MetaRows.FIRST_REVISION
+                && stores.leases().isEmpty();
+    }
+
+    private StandbyState.Builder next(ChangeModeRequest request) {
+        boolean primary = state.getMode() == Mode.PRIMARY;
+        return switch (request.getAction()) {
+            case FOLLOW ->
+                    (primary ? demoted(Mode.LOADING) : state.toBuilder())
+                            .setPrimary(request.getPrimary())
+                            .setPrimaryClusterId(request.getPrimaryClusterId())
+                            .setObstacle(request.getObstacle())
+                            .clearYielded();
+            case YIELD ->
+                    (primary ? demoted(Mode.STANDBY) : state.toBuilder())
+                            .setPrimary(request.getPrimary())
+                            .setPrimaryClusterId(request.getPrimaryClusterId())
+                            .setYielded(true);
+            case SEAL -> state.toBuilder().setSealed(true);
+            case CANCEL -> state.toBuilder().clearSealed();
+            case RESUME -> resumed();
+            case PROMOTE -> promoted(false);
+            case FORCE_PROMOTE -> promoted(true);
+            case UNSPECIFIED, UNRECOGNIZED -> throw new IllegalStateException("it was rejected");
+        };
+    }
+
+    private StandbyState.Builder demoted(Mode mode) {
+        // Earlier commands of this entry have made revisions of a primary.
+        TimeWriter.record(batch, context.undatedAfter(), context.unixSeconds());
+        context.dated();
+        renewLeases();
+        return StandbyState.newBuilder()
+                .setMode(mode)
+                .setMarkRevision(revision)
+                .setMarkUnixMillis(context.unixSeconds() * 1000);
+    }
+
+    /** The owners of the leases need time to find the new primary. */
+    private StandbyState.Builder resumed() {
+        context.leases().moveClock(context.leaseClockMillis());
+        renewLeases();
+        if (revision > state.getMarkRevision()) {
+            TimeWriter.endAt(batch, state.getMarkRevision());
+        }
+        return StandbyState.newBuilder();
+    }
+
+    private StandbyState.Builder promoted(boolean forced) {
+        StandbyState.Builder next = resumed();
+        if (forced) {
+            jump();
+        }
+        return next.setPrimary(state.getPrimary())
+                .setPrimaryClusterId(state.getPrimaryClusterId())
+                .setPromotion(
+                        Promotion.newBuilder()
+                                .setRevision(revision)
+                                .setUnixSeconds(context.unixSeconds())
+                                .setForced(forced));
+    }
+
+    /** Clients have seen revisions that are lost. They must not come again with other changes. */
+    private void jump() {
+        long target = (revision / REVISION_JUMP + 2) * REVISION_JUMP;
+        HistoryRows.put(batch, HistoryKey.of(target, 0, ChangeKind.PUT), new byte[0], new byte[0]);
+        MetaRows.put(batch, MetaRows.REVISION, target);
+        TimeWriter.endAt(batch, revision);
+        context.compact(target);
+        context.revisionJumped();
+        context.dated();
+    }
+
+    private void renewLeases() {
+        List<Long> ids = new ArrayList<>();
+        stores.leases().leases().forEach(lease -> ids.add(lease.id()));
+        ids.forEach(context.leases()::keepAlive);
+    }
+}

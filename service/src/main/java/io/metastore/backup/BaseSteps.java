@@ -1,0 +1,125 @@
+package io.metastore.backup;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.metastore.backup.format.StoredLease;
+import io.metastore.bbolt.BoltBucket;
+import io.metastore.bbolt.BoltCursor;
+import io.metastore.bbolt.BoltReader;
+import io.metastore.feed.Access;
+import io.metastore.feed.BaseEnd;
+import io.metastore.feed.BaseStart;
+import io.metastore.feed.Changes;
+import io.metastore.feed.GrantedLease;
+import io.metastore.feed.HistoryRow;
+import io.metastore.feed.ImportStep;
+import io.metastore.mvcc.CompactionState;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.function.BiConsumer;
+
+/** Turns a snapshot into the first copy of a standby. Memory use does not depend on its keys. */
+public final class BaseSteps implements AutoCloseable {
+    /** Receives the steps, in order. */
+    @FunctionalInterface
+    public interface Receiver {
+        void accept(ImportStep step) throws InterruptedException;
+    }
+
+    private final BoltReader database;
+    private final BaseEnd.Builder end = BaseEnd.newBuilder();
+    private long bytes;
+
+    /** Reads the file once. Its digest must have been checked. */
+    public BaseSteps(Path file) {
+        database = BoltReader.open(file);
+        try {
+            CompactionState compaction = BackupMeta.of(database).compaction();
+            end.setScheduledCompaction(compaction.scheduled())
+                    .setFinishedCompaction(compaction.finished())
+                    .setRevision(Math.max(1, compaction.scheduled()));
+            visit(
+                    Buckets.KEY,
+                    (key, value) -> {
+                        end.setRevision(Math.max(end.getRevision(), Buckets.mainRevision(key)));
+                        bytes += value.length;
+                    });
+            visit(TimeBucket.NAME, this::time);
+            Access.Builder access = end.getAccessBuilder();
+            for (String name : Buckets.AUTH) {
+                visit(
+                        name,
+                        (key, value) ->
+                                access.addRowsBuilder()
+                                        .setKey(
+                                                ByteString.copyFrom(
+                                                        Buckets.concat(name + "/", key)))
+                                        .setValue(ByteString.copyFrom(value)));
+            }
+        } catch (RuntimeException e) {
+            database.close();
+            throw e;
+        }
+    }
+
+    private void time(byte[] key, byte[] value) {
+        if (Arrays.equals(key, TimeBucket.THROUGH)) {
+            end.setTimesThrough(Buckets.number(value));
+        } else {
+            end.addTimes(ByteString.copyFrom(value));
+        }
+    }
+
+    private void visit(String name, BiConsumer<byte[], byte[]> visitor) {
+        BoltBucket bucket = database.bucket(name);
+        if (bucket != null) {
+            for (BoltCursor rows = bucket.rows(); rows.next(); ) {
+                visitor.accept(rows.key(), rows.value());
+            }
+        }
+    }
+
+    public long revision() {
+        return end.getRevision();
+    }
+
+    /** The step that begins the copy. */
+    public ImportStep start() {
+        return ImportStep.newBuilder().setStart(BaseStart.newBuilder().setBytes(bytes)).build();
+    }
+
+    /** Passes on all further steps. The leases come first, so that the keys can be attached. */
+    public void send(Receiver receiver) throws InterruptedException {
+        Changes.Builder leases = Changes.newBuilder().setAllLeases(true);
+        visit(Buckets.LEASE, (key, value) -> leases.addLeases(lease(value)));
+        receiver.accept(ImportStep.newBuilder().setChanges(leases).build());
+        BoltBucket history = database.bucket(Buckets.KEY);
+        if (history != null) {
+            for (BoltCursor rows = history.rows(); rows.next(); ) {
+                var row =
+                        HistoryRow.newBuilder()
+                                .setKey(ByteString.copyFrom(rows.key()))
+                                .setValue(ByteString.copyFrom(rows.value()));
+                receiver.accept(ImportStep.newBuilder().setRow(row).build());
+            }
+        }
+        receiver.accept(ImportStep.newBuilder().setEnd(end).build());
+    }
+
+    private static GrantedLease lease(byte[] row) {
+        try {
+            StoredLease lease = StoredLease.parseFrom(row);
+            return GrantedLease.newBuilder()
+                    .setId(lease.getId())
+                    .setTtlSeconds(lease.getTtlSeconds())
+                    .build();
+        } catch (InvalidProtocolBufferException e) {
+            throw new CorruptBackupException("lease of " + row.length + " bytes is damaged", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        database.close();
+    }
+}

@@ -1,0 +1,33 @@
+package io.metastore.cli.tool.standby;
+
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.cli.tool.feed.FeedBreak;
+import java.io.IOException;
+import java.util.List;
+
+/** Keeps the source of a switch from taking writes. Each method may be repeated. */
+interface Fence {
+    /** What a person should know before it is closed, a line for each step. */
+    List<String> plan();
+
+    /** Whether an earlier switch to the same target has left it closed. */
+    boolean isClosed();
+
+    /** No write is acknowledged afterwards. */
+    void close();
+
+    /**
+     * Returns when the target may be promoted.
+     *
+     * @return the status of the target with all changes
+     */
+    StandbyStatusResponse awaitEnd(Epoch epoch, Runnable check)
+            throws FeedBreak, IOException, InterruptedException;
+
+    /**
+     * Lets the source take writes again.
+     *
+     * @param cancel ends the epoch of the target, so that no running switch can promote it
+     */
+    void open(Runnable cancel);
+}

@@ -1,0 +1,164 @@
+package io.metastore.cli.tool.standby;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.RangeResponse;
+import io.metastore.api.etcdserverpb.ResponseHeader;
+import io.metastore.api.mvccpb.Event;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.cli.etcdctl.output.GoJson;
+import io.metastore.cli.etcdctl.transfer.FileCommands;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.cli.tool.feed.Replies;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Exports what a forced promotion has left behind. */
+@Command(
+        name = "lost",
+        description = {
+            "Prints the keys that the old primary (--from) wrote after the last revision that reached its successor (--endpoints).",
+            "The lines are those of export. The old primary needs no majority, and is not changed.%n"
+        },
+        footer = {
+            "",
+            "  metastore standby lost --from old:2379 --endpoints new:2379 > lost.json",
+            "  metastore import --endpoints new:2379 < lost.json"
+        })
+final class LostCommand implements Callable<Integer> {
+    private static final int PAGE_KEYS = 2000;
+
+    private final ToolContext context;
+
+    @Mixin private SourceOptions source = new SourceOptions();
+    @Mixin private ConnectionOptions target = new ConnectionOptions();
+
+    @Option(
+            names = "--events",
+            description = "Print every change with its revision, deletions too. Needs the history.")
+    private boolean events;
+
+    @Option(
+            names = "--after-revision",
+            paramLabel = "<n>",
+            description = "The last revision that both have. Then the new primary is not asked.")
+    private long after;
+
+    private long keys;
+    private long deletions;
+
+    LostCommand(ToolContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (after < 0) {
+            throw new ToolUsageException("--after-revision must be positive");
+        }
+        try (Sites sites = Sites.of(source, target)) {
+            Site old = sites.source();
+            ResponseHeader now = old.memberStatus().getHeader();
+            long common = after > 0 ? after : promotedAt(sites, now.getClusterId());
+            long last = now.getRevision();
+            if (last <= common) {
+                note("nothing is lost: %s is at revision %d".formatted(old, last));
+                return ExitCode.OK;
+            }
+            boolean history = PastEvents.read(old, common + 1, last, this::event);
+            if (events && !history) {
+                throw new ToolFailure(
+                        "%s has compacted these revisions; leave out --events to get the keys"
+                                .formatted(old));
+            }
+            if (!events) {
+                printKeys(old, common, last);
+            }
+            if (context.console().out().checkError()) {
+                throw new ToolFailure("cannot write to standard output");
+            }
+            String deleted =
+                    history
+                            ? deletions
+                                    + " deletions"
+                                    + (events || deletions == 0 ? "" : ", which --events shows")
+                            : "deletions that have been compacted are unknown";
+            note(
+                    "revisions %d to %d: %d %s; %s"
+                            .formatted(common + 1, last, keys, events ? "puts" : "keys", deleted));
+        }
+        return ExitCode.OK;
+    }
+
+    private void note(String line) {
+        context.console().err().printf("%s%n", line).flush();
+    }
+
+    private static long promotedAt(Sites sites, long oldId) {
+        StandbyState state = sites.target().status().getState();
+        if (!state.hasPromotion() || state.getPrimaryClusterId() != oldId) {
+            throw new ToolFailure(
+                    "%s was not promoted from %s; name the last common revision with --after-revision"
+                            .formatted(sites.target(), sites.source()));
+        }
+        return state.getPromotion().getRevision();
+    }
+
+    private void event(Event event) {
+        boolean deletion = event.getType() == Event.EventType.DELETE;
+        deletions += deletion ? 1 : 0;
+        if (events) {
+            Map<String, Object> line = new LinkedHashMap<>();
+            line.put("revision", event.getKv().getModRevision());
+            line.put("type", deletion ? "delete" : "put");
+            line.put("key", event.getKv().getKey());
+            if (!deletion) {
+                line.put("value", event.getKv().getValue());
+                keys++;
+            }
+            context.console().out().print(GoJson.readableLine(line));
+        }
+    }
+
+    /** The present keys show what has changed, even if the history is gone. */
+    private void printKeys(Site old, long common, long last) {
+        var at = RangeRequest.newBuilder().setRevision(last).setSerializable(true).build();
+        ByteString from = Replies.ALL;
+        for (boolean more = true; more; ) {
+            RangeResponse page =
+                    range(
+                            old,
+                            at.toBuilder()
+                                    .setKey(from)
+                                    .setRangeEnd(Replies.ALL)
+                                    .setKeysOnly(true)
+                                    .setLimit(PAGE_KEYS)
+                                    .build());
+            for (KeyValue key : page.getKvsList()) {
+                if (key.getModRevision() > common) {
+                    KeyValue version =
+                            range(old, at.toBuilder().setKey(key.getKey()).build()).getKvs(0);
+                    context.console().out().print(FileCommands.line(version));
+                    keys++;
+                }
+                from = key.getKey().concat(Replies.ALL);
+            }
+            more = page.getMore();
+        }
+    }
+
+    private static RangeResponse range(Site site, RangeRequest request) {
+        return site.call(
+                channel -> site.options().limited(KVGrpc.newBlockingStub(channel)).range(request));
+    }
+}

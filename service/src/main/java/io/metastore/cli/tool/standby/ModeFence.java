@@ -1,0 +1,54 @@
+package io.metastore.cli.tool.standby;
+
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.cli.tool.feed.FeedBreak;
+import java.io.IOException;
+import java.util.List;
+
+/** Makes a MetaStore source the standby of the target. */
+record ModeFence(Sites sites, long targetId) implements Fence {
+    @Override
+    public List<String> plan() {
+        return List.of(
+                "%s becomes a standby: it rejects writes and ends its streams."
+                        .formatted(sites.source()),
+                "The last changes are copied.");
+    }
+
+    @Override
+    public boolean isClosed() {
+        return isClosed(sites.source().status().getState());
+    }
+
+    private boolean isClosed(StandbyState state) {
+        return state.getYielded() && state.getPrimaryClusterId() == targetId;
+    }
+
+    /** Also if it is closed: the new epoch stops an abort that has read the old one. */
+    @Override
+    public void close() {
+        Site source = sites.source();
+        source.changeMode(
+                Site.change(Action.YIELD, source.status())
+                        .setPrimary(sites.target().toString())
+                        .setPrimaryClusterId(targetId));
+    }
+
+    @Override
+    public StandbyStatusResponse awaitEnd(Epoch epoch, Runnable check)
+            throws FeedBreak, IOException, InterruptedException {
+        return epoch.catchUp(check);
+    }
+
+    /** The epoch of the source is read before the target is cancelled (ADR 0060). */
+    @Override
+    public void open(Runnable cancel) {
+        StandbyStatusResponse source = sites.source().status();
+        if (isClosed(source.getState())) {
+            cancel.run();
+            sites.source().changeMode(Site.change(Action.RESUME, source));
+        }
+    }
+}

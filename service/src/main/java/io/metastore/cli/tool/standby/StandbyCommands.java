@@ -1,0 +1,164 @@
+package io.metastore.cli.tool.standby;
+
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.cli.tool.CommandGroup;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.OutputOptions;
+import io.metastore.cli.tool.TextTable;
+import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.log.ControlCharacters;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The group {@code standby}, and those of its commands that need only the standby. */
+public final class StandbyCommands {
+    private StandbyCommands() {}
+
+    public static CommandLine tree(ToolContext context) {
+        return CommandGroup.of(
+                        context,
+                        "standby",
+                        "Keeps a second cluster equal to MetaStore or etcd, and switches over to it.")
+                .addSubcommand(new FollowCommand(context))
+                .addSubcommand(new Show(context))
+                .addSubcommand(new SwitchCommand(context))
+                .addSubcommand(new Promote(context))
+                .addSubcommand(new LostCommand(context));
+    }
+
+    @Command(
+            name = "status",
+            description =
+                    "Shows whether a cluster is a primary or a standby, and how far it is behind.")
+    private static final class Show implements Callable<Integer> {
+        private final ToolContext context;
+
+        @Mixin private ConnectionOptions cluster = new ConnectionOptions();
+        @Mixin private OutputOptions output = new OutputOptions();
+
+        Show(ToolContext context) {
+            this.context = context;
+        }
+
+        @Override
+        public Integer call() {
+            try (var site = new Site(cluster)) {
+                context.console().print(text(site.status()));
+            }
+            return ExitCode.OK;
+        }
+
+        private String text(StandbyStatusResponse status) {
+            Map<String, String> facts = StandbyText.facts(status);
+            return switch (output.form()) {
+                case json -> StandbyText.json(status);
+                case table ->
+                        TextTable.of(
+                                List.of(List.copyOf(facts.keySet()), List.copyOf(facts.values())),
+                                false);
+                case simple ->
+                        facts.entrySet().stream()
+                                .map(
+                                        fact ->
+                                                "%-9s %s\n"
+                                                        .formatted(
+                                                                fact.getKey() + ":",
+                                                                ControlCharacters.escaped(
+                                                                        fact.getValue())))
+                                .collect(Collectors.joining());
+            };
+        }
+    }
+
+    @Command(
+            name = "promote",
+            description = {
+                "Makes a standby the primary, because the site of its primary is gone.",
+                "Changes that have not arrived are lost. The revision jumps ahead and is compacted, so clients read everything again. While the primary runs, use standby switch.%n"
+            })
+    private static final class Promote implements Callable<Integer> {
+        /** A standby that had data a moment ago needs some seconds to know that no more comes. */
+        private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+        private final ToolContext context;
+
+        @Mixin private ConnectionOptions cluster = new ConnectionOptions();
+
+        @Option(
+                names = "--accept-data-loss",
+                description = "Required: the last changes of the primary may be lost.")
+        private boolean accepted;
+
+        @Option(
+                names = "--allow-two-primaries",
+                description = "Promote although the primary still responds, as in a drill.")
+        private boolean twoPrimaries;
+
+        Promote(ToolContext context) {
+            this.context = context;
+        }
+
+        @Override
+        public Integer call() throws InterruptedException {
+            if (!accepted) {
+                throw new ToolUsageException(
+                        "promote loses the changes that have not arrived, and cannot stop the old primary. Add --accept-data-loss, or use standby switch while the primary runs");
+            }
+            try (var site = new Site(cluster)) {
+                StandbyStatusResponse before = silent(site);
+                if (before.getState().getMode() == Mode.PRIMARY) {
+                    context.console().print(site + " is a primary already.\n");
+                    return ExitCode.OK;
+                }
+                StandbyStatusResponse after =
+                        site.changeMode(
+                                Site.change(Action.FORCE_PROMOTE, before)
+                                        .setAllowTwoPrimaries(twoPrimaries));
+                String old = after.getState().getPrimary();
+                context.console()
+                        .print(
+                                """
+                                %s is the primary, at revision %d. It has the changes of %s up to revision %d.
+                                Keep all clients away from the old primary: it takes writes if it returns. Then see what only it has:
+                                  metastore standby lost --from %s --endpoints %s
+                                """
+                                        .formatted(
+                                                site,
+                                                after.getRevision(),
+                                                old,
+                                                after.getState().getPromotion().getRevision(),
+                                                old,
+                                                site));
+            }
+            return ExitCode.OK;
+        }
+
+        private StandbyStatusResponse silent(Site site) throws InterruptedException {
+            for (long start = System.nanoTime(); ; Thread.sleep(100)) {
+                StandbyStatusResponse status = site.status();
+                if (twoPrimaries
+                        || !status.getFollowing()
+                        || status.getState().getMode() != Mode.STANDBY) {
+                    return status;
+                }
+                if (System.nanoTime() - start > SILENCE_NANOS_MAX) {
+                    throw new ToolFailure(
+                            "the primary %s still responds. Use standby switch, which loses nothing, or add --allow-two-primaries"
+                                    .formatted(status.getState().getPrimary()));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.metastore.cli.tool.standby;
+
+import io.metastore.api.admin.Promotion;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.cli.tool.ByteSize;
+import io.metastore.cli.tool.JsonText;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The status of a standby, for people and for scripts. */
+final class StandbyText {
+    private StandbyText() {}
+
+    static String loaded(StandbyState state) {
+        return state.getBaseBytes() == 0
+                ? "waiting for the snapshot"
+                : "loaded %s of %s"
+                        .formatted(
+                                ByteSize.text(state.getLoadedBytes()),
+                                ByteSize.text(state.getBaseBytes()));
+    }
+
+    static String mode(StandbyState state) {
+        return state.getMode().name().toLowerCase(Locale.ROOT);
+    }
+
+    static String lag(StandbyStatusResponse status) {
+        return String.format(
+                Locale.ROOT,
+                "%.1f s and %d revisions",
+                status.getLagMillis() / 1e3,
+                status.getLagRevisions());
+    }
+
+    /** What applies to the cluster, by its label. */
+    static Map<String, String> facts(StandbyStatusResponse status) {
+        StandbyState state = status.getState();
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put("mode", mode(state));
+        facts.put("revision", Long.toString(status.getRevision()));
+        if (state.getMode() != Mode.PRIMARY) {
+            facts.put("primary", state.getPrimary());
+            facts.put("behind", state.getMode() == Mode.LOADING ? loaded(state) : lag(status));
+            facts.put("follower", status.getFollowing() ? "imports" : "nothing arrives");
+        }
+        if (state.getYielded()) {
+            facts.put(
+                    "switch", "this was the primary; finish the switch, or follow the new primary");
+        }
+        if (state.getSealed()) {
+            facts.put("switch", "waits for etcd to stop");
+        }
+        if (!state.getObstacle().isEmpty()) {
+            facts.put("obstacle", state.getObstacle());
+        }
+        if (state.hasPromotion()) {
+            Promotion promotion = state.getPromotion();
+            facts.put(
+                    "promoted",
+                    "%s at revision %d of %s%s"
+                            .formatted(
+                                    time(promotion),
+                                    promotion.getRevision(),
+                                    state.getPrimary(),
+                                    promotion.getForced() ? ", by force" : ""));
+        }
+        return facts;
+    }
+
+    private static String time(Promotion promotion) {
+        return Instant.ofEpochSecond(promotion.getUnixSeconds()).toString();
+    }
+
+    static String json(StandbyStatusResponse status) {
+        StandbyState state = status.getState();
+        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        json.put("clusterId", Long.toHexString(status.getClusterId()));
+        json.put("revision", status.getRevision());
+        json.put("mode", mode(state));
+        json.put("primary", state.getMode() == Mode.PRIMARY ? "" : state.getPrimary());
+        json.put("lagSeconds", status.getLagMillis() / 1e3);
+        json.put("lagRevisions", status.getLagRevisions());
+        json.put("following", status.getFollowing());
+        json.put("loadedBytes", state.getLoadedBytes());
+        json.put("baseBytes", state.getBaseBytes());
+        json.put("yielded", state.getYielded());
+        json.put("sealed", state.getSealed());
+        json.put("obstacle", state.getObstacle());
+        Map<String, Object> promotion = new LinkedHashMap<>();
+        promotion.put("revision", state.getPromotion().getRevision());
+        promotion.put("time", time(state.getPromotion()));
+        promotion.put("forced", state.getPromotion().getForced());
+        json.put("promotion", state.hasPromotion() ? promotion : null);
+        return JsonText.line(json);
+    }
+}

@@ -1,0 +1,163 @@
+package io.metastore.cli.tool.standby;
+
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.cli.tool.Console;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.feed.FeedBreak;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * Hands the writes from the source to its standby. It takes over from the follower, closes the
+ * fence, copies the rest, and promotes the target in the epoch that it began before it closed the
+ * fence. It has no state of its own, so it can be repeated after a kill (ADR 0060).
+ */
+final class Switch {
+    /** The exit code when neither cluster takes writes. */
+    static final int BLOCKED = 3;
+
+    private static final long RETRY_MILLIS = 100;
+
+    /** The switch is not to be tried again. */
+    static final class GivenUp extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        GivenUp(String reason) {
+            super(reason);
+        }
+    }
+
+    private final Sites sites;
+    private final long sourceId;
+    private final Fence fence;
+    private final Console console;
+    private long deadlineNanos;
+    private long pausedNanos;
+    private boolean paused;
+    private String lastFailure = "the standby is still behind";
+
+    Switch(Sites sites, long sourceId, Fence fence, Console console) {
+        this.sites = sites;
+        this.sourceId = sourceId;
+        this.fence = fence;
+        this.console = console;
+    }
+
+    /** Returns the exit code. */
+    int run(Duration timeout, Path work) throws InterruptedException {
+        deadlineNanos = System.nanoTime() + timeout.toNanos();
+        try {
+            while (true) {
+                try {
+                    return switched(attempt(timeout, work));
+                } catch (ToolFailure | ImportSender.Displaced | IOException e) {
+                    lastFailure = String.valueOf(e.getMessage());
+                    checkTime();
+                    Thread.sleep(RETRY_MILLIS);
+                }
+            }
+        } catch (GivenUp | FeedBreak | Epoch.Rejected e) {
+            console.error("the switch has failed: " + e.getMessage());
+            return undo(ExitCode.FAILURE);
+        }
+    }
+
+    private StandbyStatusResponse attempt(Duration timeout, Path work)
+            throws FeedBreak, IOException, InterruptedException {
+        StandbyStatusResponse seen = sites.target().status();
+        if (isPromoted(seen.getState(), sourceId)) {
+            return seen;
+        }
+        requireStandby(seen.getState());
+        if (fence instanceof AlarmFence etcd && seen.getState().getSealed() && etcd.isStopped()) {
+            return promote(seen);
+        }
+        try (var epoch = new Epoch(sites, sourceId, seen, work)) {
+            epoch.open(sites.source().acceptingStandby());
+            // The slow parts come before the pause: connections, the list of leases, the users.
+            epoch.catchUp(this::checkTime);
+            if (!paused) {
+                paused = true;
+                pausedNanos = System.nanoTime();
+                deadlineNanos = pausedNanos + timeout.toNanos();
+            }
+            fence.close();
+            StandbyStatusResponse all = fence.awaitEnd(epoch, this::checkTime);
+            // The wait for etcd does not count.
+            deadlineNanos = System.nanoTime() + timeout.toNanos();
+            return promote(all);
+        }
+    }
+
+    /** Whether a switch from this source has been completed. */
+    static boolean isPromoted(StandbyState target, long sourceId) {
+        return target.hasPromotion()
+                && !target.getPromotion().getForced()
+                && target.getPrimaryClusterId() == sourceId;
+    }
+
+    private void requireStandby(StandbyState target) {
+        if (target.getMode() != Mode.STANDBY
+                || target.getYielded()
+                || target.getPrimaryClusterId() != sourceId) {
+            throw new GivenUp(
+                    "%s is no longer a standby of %s".formatted(sites.target(), sites.source()));
+        }
+    }
+
+    private StandbyStatusResponse promote(StandbyStatusResponse all) {
+        return sites.target()
+                .changeMode(Site.change(Action.PROMOTE, all).setRevision(all.getRevision()));
+    }
+
+    private void checkTime() {
+        if (System.nanoTime() - deadlineNanos > 0) {
+            throw new GivenUp("--timeout has passed: " + lastFailure);
+        }
+    }
+
+    private int switched(StandbyStatusResponse target) {
+        String pause =
+                paused
+                        ? " Writes paused for %d ms."
+                                .formatted((System.nanoTime() - pausedNanos) / 1_000_000)
+                        : "";
+        console.print(
+                "Switched: %s is the primary, at revision %d.%s\nMove the clients there, and close their connections to %s.\n"
+                        .formatted(sites.target(), target.getRevision(), pause, sites.source()));
+        if (fence instanceof ModeFence) {
+            console.print(
+                    "To be able to switch back:\n  metastore standby follow --from %s --endpoints %s\n"
+                            .formatted(sites.target(), sites.source()));
+        }
+        return ExitCode.OK;
+    }
+
+    /**
+     * Lets the source take writes again, unless the target may be a primary. Returns the exit code.
+     */
+    int undo(int undone) {
+        try {
+            fence.open(
+                    () -> {
+                        StandbyStatusResponse target = sites.target().status();
+                        requireStandby(target.getState());
+                        sites.target().changeMode(Site.change(Action.CANCEL, target));
+                    });
+        } catch (ToolFailure | GivenUp e) {
+            console.error(
+                    "cannot undo the switch: %s\nWrites may be blocked. Repeat the command to finish it, or add --abort to undo it."
+                            .formatted(e.getMessage()));
+            return BLOCKED;
+        }
+        console.print(
+                "%s takes writes, and %s is its standby.\n"
+                        .formatted(sites.source(), sites.target()));
+        return undone;
+    }
+}

@@ -1,0 +1,106 @@
+package io.metastore.cli.tool.standby;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.api.etcdserverpb.AlarmMember;
+import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.api.etcdserverpb.HashKVRequest;
+import io.metastore.api.etcdserverpb.HashKVResponse;
+import io.metastore.api.etcdserverpb.MaintenanceGrpc;
+import io.metastore.cli.tool.ToolFailure;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** What must be true before a switch pauses the writes. Changes nothing. */
+final class SwitchChecks {
+    private static final int HASH_ATTEMPTS = 10;
+    private static final long HASH_MINUTES_MAX = 30;
+
+    private SwitchChecks() {}
+
+    /**
+     * Throws unless the standby is close behind and both clusters are well. Returns what it saw.
+     */
+    static String run(Sites sites, StandbyStatusResponse target, boolean hashes)
+            throws InterruptedException {
+        if (!target.getState().getObstacle().isEmpty()) {
+            throw new ToolFailure("the standby cannot follow: " + target.getState().getObstacle());
+        }
+        if (target.getLagMillis() > FollowerStatus.LAG_MILLIS_MAX) {
+            throw new ToolFailure(
+                    "the standby is %s behind. Run metastore standby follow until it has caught up"
+                            .formatted(StandbyText.lag(target)));
+        }
+        for (Site site : List.of(sites.source(), sites.target())) {
+            for (AlarmMember alarm : site.alarms()) {
+                // A switch is a way out of a full source.
+                if (site.equals(sites.target()) || alarm.getAlarm() == AlarmType.CORRUPT) {
+                    throw new ToolFailure("%s has the alarm %s".formatted(site, alarm.getAlarm()));
+                }
+            }
+        }
+        return "The standby is %s behind. %s\n"
+                .formatted(
+                        StandbyText.lag(target),
+                        hashes
+                                ? "The hashes are equal at revision %d."
+                                        .formatted(equalRevision(sites))
+                                : "The hashes were not compared.");
+    }
+
+    /** A hash depends on the compact revision, which reaches the standby a moment later. */
+    private static long equalRevision(Sites sites) throws InterruptedException {
+        for (int attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
+            StandbyStatusResponse target = sites.target().status();
+            // At the compact revision itself, the versions of etcd answer differently.
+            long revision =
+                    target.getRevision() > target.getCompactRevision() ? target.getRevision() : 0;
+            HashKVResponse theirs = hash(sites.source(), revision);
+            HashKVResponse ours = hash(sites.target(), revision);
+            if (theirs != null
+                    && ours != null
+                    && Math.max(1, theirs.getCompactRevision())
+                            == Math.max(1, ours.getCompactRevision())
+                    && (revision > 0
+                            || theirs.getHeader().getRevision()
+                                    == ours.getHeader().getRevision())) {
+                if (theirs.getHash() != ours.getHash()) {
+                    throw new ToolFailure(
+                            "the standby differs from the source at revision %d. Start it with empty data directories and follow again"
+                                    .formatted(target.getRevision()));
+                }
+                return target.getRevision();
+            }
+            Thread.sleep(Epoch.PACE.period().toMillis());
+        }
+        throw new ToolFailure(
+                "the hashes cannot be compared, because the clusters have not compacted the same revisions. Is metastore standby follow running?");
+    }
+
+    /** Null if the member does not have the revision. */
+    private static @Nullable HashKVResponse hash(Site site, long revision) {
+        site.avoidLeader();
+        return site.call(
+                        channel -> {
+                            try {
+                                return Optional.of(
+                                        MaintenanceGrpc.newBlockingStub(channel)
+                                                .withDeadlineAfter(
+                                                        HASH_MINUTES_MAX, TimeUnit.MINUTES)
+                                                .hashKV(
+                                                        HashKVRequest.newBuilder()
+                                                                .setRevision(revision)
+                                                                .build()));
+                            } catch (StatusRuntimeException e) {
+                                if (e.getStatus().getCode() == Status.Code.OUT_OF_RANGE) {
+                                    return Optional.<HashKVResponse>empty();
+                                }
+                                throw e;
+                            }
+                        })
+                .orElse(null);
+    }
+}

@@ -1,0 +1,134 @@
+package io.metastore.node.standby;
+
+import io.metastore.api.admin.ChangeModeRequest;
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.ImportRequest;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusRequest;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.auth.PermissionCheck;
+import io.metastore.command.Command;
+import io.metastore.command.ModeChange;
+import io.metastore.command.StandbyOutcome;
+import io.metastore.node.access.Caller;
+import io.metastore.node.admission.Admission;
+import io.metastore.node.replication.LinearizableReads;
+import io.metastore.node.replication.Proposals;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+
+/**
+ * Changes the mode of the cluster and takes the imports of a follower. Stages complete on the
+ * caller's executor, and may fail with a {@link StandbyRejectedException}. Any thread.
+ */
+public final class StandbyService {
+    /** Both texts are in the replicated state, and the URLs in the errors of all clients. */
+    private static final int TEXT_CHARS_MAX = 2000;
+
+    private final StandbyStatus status;
+    private final Proposals proposals;
+    private final LinearizableReads reads;
+    private final Admission admission;
+    private final LongSupplier randomLongs;
+
+    public StandbyService(
+            StandbyStatus status,
+            Proposals proposals,
+            LinearizableReads reads,
+            Admission admission,
+            LongSupplier randomLongs) {
+        this.status = status;
+        this.proposals = proposals;
+        this.reads = reads;
+        this.admission = admission;
+        this.randomLongs = randomLongs;
+    }
+
+    public StandbyStatus status() {
+        return status;
+    }
+
+    /** Without a leader, as far as this member knows. */
+    public CompletionStage<StandbyStatusResponse> status(
+            StandbyStatusRequest request, Caller caller) {
+        return caller.permitted(
+                request,
+                PermissionCheck::signedIn,
+                () -> reads.latest(caller.executor()).thenApply(point -> status.now()));
+    }
+
+    public CompletionStage<StandbyStatusResponse> changeMode(
+            ChangeModeRequest request, Caller caller) {
+        return caller.changing(
+                request,
+                PermissionCheck::root,
+                () -> {
+                    check(request);
+                    // Never 0, which is the epoch of a new cluster.
+                    var change =
+                            ModeChange.newBuilder()
+                                    .setRequest(request)
+                                    .setEpoch(randomLongs.getAsLong() | 1);
+                    return propose(Command.newBuilder().setModeChange(change), caller);
+                });
+    }
+
+    private void check(ChangeModeRequest request) {
+        Action action = request.getAction();
+        StandbyStatusResponse now = status.now();
+        if (action == Action.UNRECOGNIZED) {
+            throw new StandbyRejectedException("the action is unknown");
+        }
+        if (Math.max(request.getPrimary().length(), request.getObstacle().length())
+                > TEXT_CHARS_MAX) {
+            throw new StandbyRejectedException(
+                    "a text has more than " + TEXT_CHARS_MAX + " characters");
+        }
+        if ((action == Action.FOLLOW || action == Action.YIELD)
+                && (request.getPrimary().isEmpty()
+                        || request.getPrimaryClusterId() == now.getClusterId())) {
+            throw new StandbyRejectedException(
+                    "the primary must be named, and have another cluster ID");
+        }
+        if (action == Action.FORCE_PROMOTE
+                && now.getState().getMode() == Mode.STANDBY
+                && now.getFollowing()
+                && !request.getAllowTwoPrimaries()) {
+            throw new StandbyRejectedException(
+                    "the primary %s still responds, so there would be two"
+                            .formatted(now.getState().getPrimary()));
+        }
+    }
+
+    /** The audit log shows the follower when it begins its epoch, and not each of its imports. */
+    public CompletionStage<StandbyStatusResponse> importChanges(
+            ImportRequest request, Caller caller) {
+        return caller.administering(
+                request,
+                () -> {
+                    if (request.getMore() && request.getData().isEmpty()) {
+                        throw new StandbyRejectedException("a part is empty");
+                    }
+                    return admission
+                            .admit(request.getData().size(), caller.executor())
+                            .thenCompose(
+                                    admitted ->
+                                            propose(
+                                                    Command.newBuilder().setImportPart(request),
+                                                    caller));
+                });
+    }
+
+    private CompletionStage<StandbyStatusResponse> propose(Command.Builder command, Caller caller) {
+        return proposals
+                .submit(command.build(), caller.executor())
+                .thenApply(
+                        response -> {
+                            var outcome = (StandbyOutcome) response;
+                            if (!outcome.getRejection().isEmpty()) {
+                                throw new StandbyRejectedException(outcome.getRejection());
+                            }
+                            return status.completed(outcome.getStatus().toBuilder());
+                        });
+    }
+}

@@ -1,0 +1,100 @@
+package io.metastore.node.standby;
+
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.apply.StandbyOutcomes;
+import io.metastore.engine.Snapshot;
+import io.metastore.level.Level;
+import io.metastore.log.LogLine;
+import io.metastore.node.runtime.NodeEvents;
+import io.metastore.node.state.Stores;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/** Describes the mode and the lag of the cluster, as this member has applied them. Any thread. */
+public final class StandbyStatus {
+    /** Data arrives several times a second, but its time is known only in seconds. */
+    private static final long FOLLOWING_MILLIS = 3000;
+
+    private static final int IMPORT_BYTES_MAX = 512 << 10;
+
+    /** What a command needs besides the data. */
+    private static final int OVERHEAD_BYTES = 64;
+
+    private final Stores stores;
+    private final long clusterId;
+    private final int importBytesMax;
+    private final LongSupplier wallMillis;
+
+    public StandbyStatus(
+            Stores stores, long clusterId, int requestBytesMax, LongSupplier wallMillis) {
+        this.stores = stores;
+        this.clusterId = clusterId;
+        this.importBytesMax =
+                Math.max(1, Math.min(IMPORT_BYTES_MAX, requestBytesMax - OVERHEAD_BYTES));
+        this.wallMillis = wallMillis;
+    }
+
+    public StandbyStatusResponse now() {
+        try (Snapshot snapshot = stores.engine().snapshot()) {
+            return completed(StandbyOutcomes.status(snapshot));
+        }
+    }
+
+    StandbyStatusResponse completed(StandbyStatusResponse.Builder status) {
+        StandbyState state = status.getState();
+        long now = wallMillis.getAsLong();
+        if (state.getMode() != Mode.PRIMARY) {
+            status.setLagMillis(Math.max(0, now - state.getMarkUnixMillis()))
+                    .setFollowing(now - state.getImportedUnixSeconds() * 1000 < FOLLOWING_MILLIS);
+        }
+        var users = stores.auth().state();
+        return status.setClusterId(clusterId)
+                .setAuthRevision(users.revision())
+                .setAuthEnabled(users.isEnabled())
+                .setImportBytesMax(stores.level().isAtLeast(Level.STANDBY) ? importBytesMax : 0)
+                .build();
+    }
+
+    /** Runs the listener on the apply thread whenever the cluster is no primary after a change. */
+    public void onStandby(Runnable listener) {
+        stores.standby()
+                .onModeChange(
+                        state -> {
+                            if (state.getMode() != Mode.PRIMARY) {
+                                listener.run();
+                            }
+                        });
+    }
+
+    /**
+     * Logs the changes of the mode.
+     *
+     * @param recovering whether they are old ones from the log
+     */
+    public void logTo(NodeEvents events, BooleanSupplier recovering) {
+        stores.standby()
+                .onModeChange(
+                        state -> {
+                            if (!recovering.getAsBoolean()) {
+                                events.happened(
+                                        line(state).detail("revision", stores.keys().revision()));
+                            }
+                        });
+    }
+
+    private static LogLine line(StandbyState state) {
+        if (state.getMode() == Mode.LOADING) {
+            return LogLine.info("the cluster loads a copy of " + state.getPrimary());
+        }
+        if (state.getMode() == Mode.STANDBY) {
+            return LogLine.info("the cluster is a standby of " + state.getPrimary());
+        }
+        return state.getPromotion().getForced()
+                ? LogLine.warn(
+                        "the cluster is the primary by force; what %s has after revision %d is lost"
+                                .formatted(state.getPrimary(), state.getPromotion().getRevision()))
+                : LogLine.info("the cluster is the primary");
+    }
+}

@@ -1,0 +1,132 @@
+package io.metastore.cli;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Grpc;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.ChangeModeRequest;
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.api.etcdserverpb.AuthGrpc;
+import io.metastore.api.etcdserverpb.CompactionRequest;
+import io.metastore.api.etcdserverpb.DeleteRangeRequest;
+import io.metastore.api.etcdserverpb.HashKVRequest;
+import io.metastore.api.etcdserverpb.HashKVResponse;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.LeaseGrantRequest;
+import io.metastore.api.etcdserverpb.LeaseGrpc;
+import io.metastore.api.etcdserverpb.LeaseLeasesRequest;
+import io.metastore.api.etcdserverpb.MaintenanceGrpc;
+import io.metastore.api.etcdserverpb.PutRequest;
+import io.metastore.grpc.SoloServer;
+import io.metastore.node.SoloMember;
+import java.util.List;
+import java.util.Set;
+
+/** A cluster of one member without a disk, and a client of it. */
+final class StandbySite implements AutoCloseable {
+    final SoloMember member;
+    final String url;
+    final ManagedChannel channel;
+    private final SoloServer server;
+
+    StandbySite(long clusterId) throws Exception {
+        member = SoloMember.ofCluster(clusterId);
+        server = new SoloServer(member);
+        url = "http://" + server.endpoint();
+        channel =
+                Grpc.newChannelBuilder(server.endpoint(), InsecureChannelCredentials.create())
+                        .build();
+    }
+
+    static ByteString bytes(String text) {
+        return ByteString.copyFromUtf8(text);
+    }
+
+    StandbyStatusResponse status() {
+        return member.node().services().standby().status().now();
+    }
+
+    Mode mode() {
+        return status().getState().getMode();
+    }
+
+    long revision() {
+        return status().getRevision();
+    }
+
+    KVGrpc.KVBlockingStub kv() {
+        return KVGrpc.newBlockingStub(channel);
+    }
+
+    LeaseGrpc.LeaseBlockingStub leases() {
+        return LeaseGrpc.newBlockingStub(channel);
+    }
+
+    AuthGrpc.AuthBlockingStub auth() {
+        return AuthGrpc.newBlockingStub(channel);
+    }
+
+    void put(String key, String value) {
+        put(key, value, 0);
+    }
+
+    void put(String key, String value, long lease) {
+        var unused =
+                kv().put(
+                                PutRequest.newBuilder()
+                                        .setKey(bytes(key))
+                                        .setValue(bytes(value))
+                                        .setLease(lease)
+                                        .build());
+    }
+
+    void delete(String key) {
+        var unused = kv().deleteRange(DeleteRangeRequest.newBuilder().setKey(bytes(key)).build());
+    }
+
+    void grant(long id, long seconds) {
+        var unused =
+                leases().leaseGrant(
+                                LeaseGrantRequest.newBuilder().setID(id).setTTL(seconds).build());
+    }
+
+    void compact(long revision) {
+        var unused = kv().compact(CompactionRequest.newBuilder().setRevision(revision).build());
+    }
+
+    /** One step of a switch, as a command that is killed afterwards. */
+    void change(Action action, StandbySite primary) {
+        var unused =
+                AdminGrpc.newBlockingStub(channel)
+                        .changeMode(
+                                ChangeModeRequest.newBuilder()
+                                        .setAction(action)
+                                        .setExpectedEpoch(status().getState().getEpoch())
+                                        .setPrimary(primary.url)
+                                        .setPrimaryClusterId(primary.status().getClusterId())
+                                        .build());
+    }
+
+    /** The revisions, the hash of the history, the leases and the version of the users. */
+    List<Object> contents() {
+        HashKVResponse hash =
+                MaintenanceGrpc.newBlockingStub(channel).hashKV(HashKVRequest.getDefaultInstance());
+        return List.of(
+                hash.getHeader().getRevision(),
+                hash.getCompactRevision(),
+                hash.getHash(),
+                Set.copyOf(
+                        leases().leaseLeases(LeaseLeasesRequest.getDefaultInstance())
+                                .getLeasesList()),
+                status().getAuthRevision());
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+        server.close();
+    }
+}

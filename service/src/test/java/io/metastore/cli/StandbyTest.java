@@ -1,0 +1,355 @@
+package io.metastore.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grpc.Metadata;
+import io.grpc.stub.BlockingClientCall;
+import io.grpc.stub.MetadataUtils;
+import io.metastore.Eventually;
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.etcdserverpb.AuthEnableRequest;
+import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
+import io.metastore.api.etcdserverpb.AuthUserAddRequest;
+import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.WatchCreateRequest;
+import io.metastore.api.etcdserverpb.WatchGrpc;
+import io.metastore.api.etcdserverpb.WatchRequest;
+import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.node.SoloMember;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands of a standby, with real members. */
+final class StandbyTest {
+    @TempDir private Path directory;
+
+    private final StandbySite a = new StandbySite(1);
+    private final StandbySite b = new StandbySite(2);
+    private final ToolRun tool = new ToolRun();
+    private final List<Running> running = new ArrayList<>();
+
+    StandbyTest() throws Exception {}
+
+    /** A command that keeps running. */
+    private final class Running {
+        final ToolRun run = new ToolRun();
+        final FutureTask<Integer> exit;
+        final Thread thread;
+
+        Running(List<String> arguments) {
+            exit = new FutureTask<>(() -> run.run(arguments.toArray(String[]::new)));
+            thread = new Thread(exit);
+            running.add(this);
+            thread.start();
+        }
+
+        void kill() throws InterruptedException {
+            while (thread.isAlive()) {
+                thread.interrupt();
+                thread.join(20);
+            }
+        }
+
+        int exitCode() throws Exception {
+            return exit.get(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);
+        }
+
+        void await(String what, BooleanSupplier condition) {
+            Eventually.within(Eventually.DEADLINE, () -> exit.isDone() || condition.getAsBoolean());
+            assertThat(condition.getAsBoolean()).as("%s: %s", what, run.err()).isTrue();
+        }
+    }
+
+    @AfterEach
+    void end() throws InterruptedException {
+        for (Running command : running) {
+            command.kill();
+        }
+        a.close();
+        b.close();
+    }
+
+    private List<String> words(String command, StandbySite from, StandbySite to, String... more) {
+        List<String> all =
+                new ArrayList<>(
+                        List.of("standby", command, "--from=" + from.url, "--endpoints=" + to.url));
+        if (!command.equals("lost")) {
+            all.add("--work-dir=" + directory.resolve(UUID.randomUUID().toString()));
+        }
+        all.addAll(List.of(more));
+        return all;
+    }
+
+    private int run(String command, StandbySite from, StandbySite to, String... more) {
+        return tool.run(words(command, from, to, more).toArray(String[]::new));
+    }
+
+    private Running follow(StandbySite from, StandbySite to, String... more) {
+        return new Running(words("follow", from, to, more));
+    }
+
+    private Running equalFollower() {
+        Running follower = follow(a, b);
+        awaitEqual(follower);
+        return follower;
+    }
+
+    private void awaitEqual(Running follower) {
+        follower.await(
+                "equal",
+                () ->
+                        a.mode() != b.mode()
+                                && b.mode() != Mode.LOADING
+                                && a.contents().equals(b.contents()));
+    }
+
+    @Test
+    void a_standby_gets_everything_switches_and_fails_back() throws Exception {
+        a.grant(5, 600);
+        a.put("old", "1");
+        a.put("old", "2", 5);
+        a.put("gone", "1");
+        a.delete("gone");
+        a.compact(3);
+        a.put("large", "x".repeat(SoloMember.REQUEST_BYTES_MAX - 40));
+        Running follower = equalFollower();
+
+        a.grant(6, 700);
+        a.grant(7, 800);
+        a.put("large", "y".repeat(SoloMember.REQUEST_BYTES_MAX - 40), 6);
+        var unused = a.auth().roleAdd(AuthRoleAddRequest.newBuilder().setName("late").build());
+        a.compact(5);
+        awaitEqual(follower);
+        assertThat(run("switch", a, b)).isOne();
+        assertThat(tool.out()).contains("The hashes are equal at revision 7", "becomes a standby");
+        assertThat(tool.err()).contains("add --yes");
+
+        a.put("last", "1");
+        assertThat(run("switch", a, b, "--yes")).as(tool.err()).isZero();
+        assertThat(b.contents()).isEqualTo(a.contents());
+        assertThat(follower.exitCode()).isZero();
+        assertThat(
+                        b.leases()
+                                .leaseTimeToLive(
+                                        LeaseTimeToLiveRequest.newBuilder()
+                                                .setID(5)
+                                                .setKeys(true)
+                                                .build()))
+                .satisfies(lease -> assertThat(lease.getGrantedTTL()).isEqualTo(600))
+                .satisfies(
+                        lease ->
+                                assertThat(lease.getKeysList())
+                                        .containsExactly(StandbySite.bytes("old")));
+        assertThat(run("switch", a, b, "--yes")).isZero();
+        assertThat(run("switch", a, b, "--abort")).isOne();
+        assertThatThrownBy(() -> a.put("late", "1"))
+                .hasMessageContaining("the primary is " + b.url);
+
+        b.put("new", "1");
+        Running back = follow(b, a);
+        awaitEqual(back);
+        assertThat(run("switch", b, a, "--yes")).as(tool.err()).isZero();
+        assertThat(back.run.err()).doesNotContain("snapshot");
+        assertThat(List.of(a.mode(), b.mode())).containsExactly(Mode.PRIMARY, Mode.STANDBY);
+    }
+
+    @Test
+    void a_standby_serves_only_what_may_be_behind() throws Exception {
+        a.put("k", "1");
+        equalFollower();
+        var get = RangeRequest.newBuilder().setKey(StandbySite.bytes("k"));
+        String rejection =
+                "UNAVAILABLE: metastore: this cluster is a standby; the primary is " + a.url;
+
+        assertThatThrownBy(() -> b.kv().range(get.build())).hasMessage(rejection);
+        assertThatThrownBy(() -> b.put("k", "2")).hasMessage(rejection);
+        assertThatThrownBy(() -> b.grant(1, 10)).hasMessage(rejection);
+        assertThatThrownBy(() -> b.compact(2)).hasMessage(rejection);
+        assertThatThrownBy(
+                        () ->
+                                b.leases()
+                                        .leaseTimeToLive(
+                                                LeaseTimeToLiveRequest.getDefaultInstance()))
+                .hasMessage(rejection);
+        assertThatThrownBy(
+                        () ->
+                                b.auth()
+                                        .roleAdd(
+                                                AuthRoleAddRequest.newBuilder()
+                                                        .setName("r")
+                                                        .build()))
+                .hasMessage(rejection);
+        assertThatThrownBy(() -> watch(b, true).read()).hasMessage(rejection);
+        assertThat(b.kv().range(get.setSerializable(true).build()).getCount()).isOne();
+        var watch = watch(b, false);
+        assertThat(watch.read().getCreated()).isTrue();
+        a.put("k", "2");
+        assertThat(watch.read().getEvents(0).getPrevKv().getValue())
+                .isEqualTo(StandbySite.bytes("1"));
+
+        var atPrimary = watch(a, false);
+        assertThat(atPrimary.read().getCreated()).isTrue();
+        a.change(Action.YIELD, b);
+        assertThatThrownBy(atPrimary::read).hasMessageContaining("the primary is " + b.url);
+    }
+
+    private static BlockingClientCall<WatchRequest, WatchResponse> watch(
+            StandbySite site, boolean needsLeader) throws Exception {
+        var headers = new Metadata();
+        headers.put(
+                Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "" + needsLeader);
+        var call =
+                WatchGrpc.newBlockingV2Stub(site.channel)
+                        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                        .watch();
+        call.write(
+                WatchRequest.newBuilder()
+                        .setCreateRequest(
+                                WatchCreateRequest.newBuilder()
+                                        .setKey(StandbySite.bytes("k"))
+                                        .setPrevKv(true))
+                        .build());
+        return call;
+    }
+
+    @Test
+    void an_interrupted_switch_can_be_undone_or_finished() throws Exception {
+        a.put("k", "1");
+        equalFollower().kill();
+        a.put("k", "2");
+        a.change(Action.YIELD, b);
+
+        assertThat(run("switch", a, b, "--abort")).as(tool.err()).isZero();
+        assertThat(List.of(a.mode(), b.mode())).containsExactly(Mode.PRIMARY, Mode.STANDBY);
+
+        a.put("k", "3");
+        a.change(Action.YIELD, b);
+        assertThat(run("switch", a, b, "--yes")).as(tool.err()).isZero();
+        assertThat(b.mode()).isEqualTo(Mode.PRIMARY);
+        assertThat(b.contents()).isEqualTo(a.contents());
+    }
+
+    @Test
+    void a_forced_promotion_must_be_asked_for_and_lost_shows_its_price() throws Exception {
+        a.put("both", "1");
+        a.put("deleted", "1");
+        equalFollower().kill();
+        a.put("only", "1");
+        a.delete("deleted");
+        assertThatThrownBy(() -> b.change(Action.RESUME, a))
+                .hasMessageContaining("not in a switch");
+
+        assertThat(tool.run("standby", "promote", "--endpoints", b.url)).isEqualTo(2);
+        assertThat(
+                        tool.run(
+                                "standby",
+                                "promote",
+                                "--endpoints",
+                                b.url,
+                                "--accept-data-loss",
+                                "--allow-two-primaries"))
+                .isZero();
+
+        assertThat(tool.run("standby", "status", "--endpoints", b.url, "-w", "json")).isZero();
+        assertThat(tool.out())
+                .contains("\"revision\":2000000000,\"mode\":\"primary\"", "\"forced\":true");
+        assertThat(b.status().getCompactRevision()).isEqualTo(2_000_000_000);
+        assertThat(run("lost", a, b)).as(tool.err()).isZero();
+        assertThat(tool.out()).isEqualTo("{\"key\":\"only\",\"value\":\"1\"}\n");
+        assertThat(tool.err()).contains("revisions 4 to 5: 1 keys; 1 deletions");
+        assertThat(run("lost", a, b, "--events")).isZero();
+        assertThat(tool.out())
+                .endsWith("{\"revision\":5,\"type\":\"delete\",\"key\":\"deleted\"}\n");
+        assertThat(run("follow", b, a)).isOne();
+        assertThat(tool.err()).contains("Only an empty cluster");
+        assertThat(run("follow", a, b)).isOne();
+    }
+
+    @Test
+    void a_gap_stops_the_follower_unless_a_backup_fills_it() throws Exception {
+        String location = directory.resolve("location").toString();
+        var agent =
+                new Running(
+                        List.of(
+                                "backup",
+                                "run",
+                                location,
+                                "--interval=100ms",
+                                "--endpoints=" + a.url,
+                                "--work-dir=" + directory.resolve("agent")));
+        agent.await("a base", () -> agent.run.err().contains("can restore"));
+        a.put("k", "1");
+        equalFollower().kill();
+        a.grant(9, 500);
+        List.of("2", "3", "4").forEach(value -> a.put("k", value, 9));
+        agent.await(
+                "the changes",
+                () -> tool.run("backup", "list", location) == 0 && tool.out().contains(" to 5\n"));
+        a.compact(5);
+
+        assertThat(follow(a, b).exitCode()).isEqualTo(3);
+        assertThat(b.status().getState().getObstacle())
+                .contains("compacted up to revision 5", "--backup");
+        assertThat(b.revision()).isEqualTo(2);
+
+        awaitEqual(follow(a, b, "--backup=" + location));
+        assertThat(b.status().getState().getObstacle()).isEmpty();
+    }
+
+    @Test
+    void the_users_of_the_source_replace_the_one_of_the_follower() throws Exception {
+        protect(a, "of-a");
+        protect(b, "of-b");
+        var follower = follow(a, b, "--from-user=root:of-a", "--user=root:of-b");
+        follower.await("follows", () -> follower.run.err().contains("following"));
+
+        assertThat(tool.run("standby", "status", "--endpoints", b.url, "--user=root:of-b")).isOne();
+        assertThat(run("switch", a, b, "--yes", "--from-user=root:of-a")).as(tool.err()).isZero();
+        assertThat(tool.run("standby", "status", "--endpoints", b.url, "--user=root:of-a"))
+                .isZero();
+        assertThat(tool.out()).contains("mode:     primary");
+        assertThatThrownBy(() -> b.change(Action.YIELD, a))
+                .hasMessageContaining("user name is empty");
+    }
+
+    @SuppressWarnings("CheckReturnValue") // they fail with exceptions
+    private static void protect(StandbySite site, String password) {
+        site.auth()
+                .userAdd(
+                        AuthUserAddRequest.newBuilder()
+                                .setName("root")
+                                .setPassword(password)
+                                .build());
+        site.auth()
+                .userGrantRole(
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("root")
+                                .setRole("root")
+                                .build());
+        site.auth().authEnable(AuthEnableRequest.getDefaultInstance());
+    }
+
+    @Test
+    void of_two_followers_one_stands_by_and_takes_over() throws Exception {
+        Running first = equalFollower();
+        Running second = follow(a, b);
+        second.await("stands by", () -> second.run.err().contains("standing by"));
+
+        first.kill();
+        a.put("k", "1");
+
+        awaitEqual(second);
+    }
+}
