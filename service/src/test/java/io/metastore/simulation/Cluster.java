@@ -23,6 +23,7 @@ final class Cluster {
     private final Bugs bugs;
     private final List<Long> initialMembers;
     private final NavigableMap<Long, SimulatedMember> members = new TreeMap<>();
+    private final long id;
     private long wallJumpMillis;
     private boolean autoRepair;
 
@@ -30,6 +31,11 @@ final class Cluster {
      * @param size members the cluster starts with
      */
     Cluster(Scheduler scheduler, int size, SplittableRandom random, Bugs bugs) {
+        this(scheduler, size, random, bugs, SimulatedMember.CLUSTER);
+    }
+
+    Cluster(Scheduler scheduler, int size, SplittableRandom random, Bugs bugs, long clusterId) {
+        this.id = clusterId;
         this.scheduler = scheduler;
         this.bugs = bugs;
         this.world = new Process(scheduler, "world", 0, () -> {});
@@ -39,6 +45,10 @@ final class Cluster {
         for (long id : initialMembers) {
             members.put(id, new SimulatedMember(this, id, random.nextBoolean(), random.split()));
         }
+    }
+
+    long id() {
+        return id;
     }
 
     Scheduler scheduler() {

@@ -7,6 +7,9 @@ interface Script {
     /** Ends whatever is still wrong: every member runs and reaches every other afterwards. */
     void stop();
 
+    /** Checks what the script itself has promised, after the cluster has come to rest. */
+    default void checkSettled() {}
+
     /** Fails unless the cluster, which has settled, is as the script expects it. */
     default void check() {}
 }

@@ -217,7 +217,8 @@ final class SimulatedMember {
         int port = joined.isEmpty() ? (int) id : 1;
         return new NodeSettings(
                 joined.isEmpty()
-                        ? new Identity(CLUSTER, id, name(), List.of("http://" + name()), members)
+                        ? new Identity(
+                                cluster.id(), id, name(), List.of("http://" + name()), members)
                         : new Identity(
                                 CLUSTER, id, name(), List.of("http://" + name()), joined, true, 0),
                 new ConsensusConfig(

@@ -72,6 +72,12 @@ final class Simulation {
         return new Simulation(seed, bugs, new Plan(0, 5, 150, 12_000, Faults::new)).run();
     }
 
+    /** A life full of faults, beside a standby that has its own. */
+    static Result runWithStandby(long seed) {
+        return new Simulation(seed, Bugs.none(), new Plan(3, 5, 150, 12_000, StandbySite::new))
+                .run();
+    }
+
     /** A life with one crash. */
     static Result run(long seed, CrashAtHop.Place place) {
         Plan plan = new Plan(3, 8, 20, 8_500, cluster -> new CrashAtHop(cluster, place));
@@ -115,6 +121,7 @@ final class Simulation {
         checkSettled(cluster);
         script.check();
         acknowledged.checkRefused();
+        script.checkSettled();
         int events = watchers.stream().mapToInt(WatchClient::events).sum();
         long entries = cluster.order().index();
         return new Result(

@@ -58,6 +58,24 @@ class SimulationTest {
     }
 
     @Test
+    void a_standby_is_always_a_prefix_of_its_primary() {
+        LongStream seeds = SEED >= 0 ? LongStream.of(SEED) : Seeds.of(Math.max(1, SEEDS / 5));
+
+        List<Result> results = seeds.parallel().mapToObj(Simulation::runWithStandby).toList();
+
+        if (results.size() >= 20) {
+            assertThat(totals(results))
+                    .containsKeys(
+                            "prefixes",
+                            "followers killed",
+                            "imports lost",
+                            "imports repeated",
+                            "copies begun again",
+                            "promotions");
+        }
+    }
+
+    @Test
     void the_same_seed_makes_the_same_steps() {
         Result first = Simulation.run(7, Bugs.none());
         Result second = Simulation.run(7, Bugs.none());

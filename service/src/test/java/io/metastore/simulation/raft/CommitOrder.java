@@ -14,6 +14,7 @@ import io.metastore.lease.LeaseStore;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.simulation.process.Scheduler;
+import io.metastore.standby.StandbyStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -110,7 +111,10 @@ public final class CommitOrder {
                 scheduler.count("retries");
             }
             result.changes().forEach(keys::add);
-            times.applied(entry, engine, scheduler);
+            // Imported revisions have the times of their primary.
+            if (StandbyStore.read(engine).getEpoch() == 0) {
+                times.applied(entry, engine, scheduler);
+            }
             leaseHistory.applied(scheduler.nowMillis(), engine, named(entry));
         }
         states.add(engine.snapshot());

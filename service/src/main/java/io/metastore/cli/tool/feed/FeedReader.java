@@ -46,6 +46,7 @@ public final class FeedReader implements AutoCloseable {
 
     private static final long SILENCE_MILLIS_MAX = 30_000;
     private static final int BATCH_BYTES = 512 * 1024;
+    private static final int BATCH_RESPONSES = 200;
 
     /** Receives the steps of the feed. */
     @FunctionalInterface
@@ -174,22 +175,33 @@ public final class FeedReader implements AutoCloseable {
             throw Replies.failure("the watch has stalled");
         }
         if (response != null) {
-            // Each question for new leases costs a round trip, so one serves all that has arrived.
-            List<WatchResponse> arrived = new ArrayList<>();
-            for (long bytes = 0;
-                    response != null;
-                    response = bytes < BATCH_BYTES ? Replies.next(watch, 0) : null) {
-                arrived.add(response);
-                bytes += response.getSerializedSize();
-            }
-            leases.learn(
-                    arrived.stream()
-                            .flatMap(each -> each.getEventsList().stream())
-                            .map(event -> event.getKv().getLease()));
-            for (WatchResponse each : arrived) {
+            for (WatchResponse each : withLeases(response)) {
                 take(each);
             }
         }
+    }
+
+    /** Each question for new leases costs a round trip, so one serves all that has arrived. */
+    private List<WatchResponse> withLeases(WatchResponse first) throws InterruptedException {
+        if (first.getEventsList().stream()
+                .allMatch(event -> leases.knows(event.getKv().getLease()))) {
+            return List.of(first);
+        }
+        List<WatchResponse> arrived = new ArrayList<>();
+        long bytes = 0;
+        for (WatchResponse next = first; next != null; ) {
+            arrived.add(next);
+            bytes += next.getSerializedSize();
+            next =
+                    bytes < BATCH_BYTES && arrived.size() < BATCH_RESPONSES
+                            ? Replies.next(watch, 1)
+                            : null;
+        }
+        leases.learn(
+                arrived.stream()
+                        .flatMap(each -> each.getEventsList().stream())
+                        .map(event -> event.getKv().getLease()));
+        return arrived;
     }
 
     private void take(WatchResponse response) throws FeedBreak, IOException {

@@ -55,9 +55,13 @@ final class LeaseFeed {
         listWanted = true;
     }
 
+    boolean knows(long id) {
+        return id == 0 || ttls.containsKey(id);
+    }
+
     /** Asks for the TTLs of those leases that are new. */
     void learn(Stream<Long> ids) {
-        List<Long> fresh = ids.filter(id -> id != 0 && !ttls.containsKey(id)).distinct().toList();
+        List<Long> fresh = ids.filter(id -> !knows(id)).distinct().toList();
         for (int from = 0; from < fresh.size(); from += ASKED_AT_ONCE) {
             var stub = options.limited(LeaseGrpc.newFutureStub(channel));
             Map<Long, Future<LeaseTimeToLiveResponse>> asked = new HashMap<>();

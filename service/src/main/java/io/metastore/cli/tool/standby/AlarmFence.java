@@ -50,8 +50,13 @@ final class AlarmFence implements Fence {
     private final Stop stop;
     private final Console console;
     private final Set<Endpoint> members = new LinkedHashSet<>();
+
+    /** Those that have responded before the switch. */
+    private final Set<Endpoint> running = new HashSet<>();
+
     private @Nullable Process stopping;
     private boolean announced;
+    private long waitedNanos;
 
     AlarmFence(Sites sites, long sourceId, long targetId, Stop stop, Console console) {
         this.sites = sites;
@@ -104,7 +109,9 @@ final class AlarmFence implements Fence {
     private boolean reach(Endpoint endpoint, Set<Long> reached) {
         try {
             ResponseHeader header = ask(endpoint);
-            return header.getClusterId() == sourceId && reached.add(header.getMemberId());
+            return header.getClusterId() == sourceId
+                    && reached.add(header.getMemberId())
+                    && running.add(endpoint);
         } catch (StatusRuntimeException e) {
             return false;
         }
@@ -178,8 +185,11 @@ final class AlarmFence implements Fence {
         sites.target().changeMode(Site.change(Action.SEAL, all).setRevision(all.getRevision()));
         announce();
         boolean copying = true;
-        for (long start = System.nanoTime(); !isStopped(); Thread.sleep(POLL_MILLIS)) {
-            if (System.nanoTime() - start > stop.timeout().toNanos()) {
+        for (long start = System.nanoTime() - waitedNanos;
+                !isStopped();
+                Thread.sleep(POLL_MILLIS)) {
+            waitedNanos = System.nanoTime() - start;
+            if (waitedNanos > stop.timeout().toNanos()) {
                 throw new Switch.GivenUp(
                         "etcd has not stopped within --stop-timeout. If it has, but does not refuse connections, add --source-stopped");
             }
@@ -189,7 +199,16 @@ final class AlarmFence implements Fence {
             }
             copying = copyAgain(epoch, copying);
         }
-        return epoch.flush();
+        StandbyStatusResponse last = epoch.flush();
+        if (!last.getState().getSealed()) {
+            throw new Switch.GivenUp("etcd has taken writes in spite of its alarm");
+        }
+        return last;
+    }
+
+    @Override
+    public long waitedNanos() {
+        return waitedNanos;
     }
 
     private void announce() throws IOException {
@@ -207,7 +226,7 @@ final class AlarmFence implements Fence {
     private boolean copyAgain(Epoch epoch, boolean copying)
             throws FeedBreak, IOException, InterruptedException {
         // Without a majority, etcd changes nothing, and would keep each question for seconds.
-        if (members.stream().anyMatch(this::isStopped)) {
+        if (running.stream().anyMatch(this::isStopped)) {
             return false;
         }
         try {

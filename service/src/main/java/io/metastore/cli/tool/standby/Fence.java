@@ -13,6 +13,11 @@ interface Fence {
     /** Whether an earlier switch to the same target has left it closed. */
     boolean isClosed();
 
+    /** How long it has waited for a person. That does not count for the timeout of the switch. */
+    default long waitedNanos() {
+        return 0;
+    }
+
     /** No write is acknowledged afterwards. */
     void close();
 

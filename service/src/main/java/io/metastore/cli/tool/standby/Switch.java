@@ -87,10 +87,7 @@ final class Switch {
                 deadlineNanos = pausedNanos + timeout.toNanos();
             }
             fence.close();
-            StandbyStatusResponse all = fence.awaitEnd(epoch, this::checkTime);
-            // The wait for etcd does not count.
-            deadlineNanos = System.nanoTime() + timeout.toNanos();
-            return promote(all);
+            return promote(fence.awaitEnd(epoch, this::checkTime));
         }
     }
 
@@ -116,7 +113,7 @@ final class Switch {
     }
 
     private void checkTime() {
-        if (System.nanoTime() - deadlineNanos > 0) {
+        if (System.nanoTime() - fence.waitedNanos() - deadlineNanos > 0) {
             throw new GivenUp("--timeout has passed: " + lastFailure);
         }
     }
