@@ -16,14 +16,18 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class TopResourceTest {
     @RegisterExtension static final RestFixture REST = new RestFixture();
 
+    private static final int ATTEMPTS_MAX = 20;
+
     @Test
     void writes_lists_and_events_over_http_are_counted_for_their_client() throws Exception {
         JsonNode top;
         var watch = REST.http().request("/api/v1/watch?prefix=top/").build();
         try (var unused = REST.http().client().send(watch, BodyHandlers.ofInputStream()).body()) {
-            do {
+            top = measureWhileBusy();
+            // On a busy machine, an interval may end before the first requests do.
+            for (int i = 0; i < ATTEMPTS_MAX && top.at("/total/writes").asDouble() < 3; i++) {
                 top = measureWhileBusy();
-            } while (top.get("keys").size() < 2 || top.at("/total/events").asDouble() == 0);
+            }
         }
 
         assertThat(top.at("/members/0/state").asText()).isEqualTo("counted");

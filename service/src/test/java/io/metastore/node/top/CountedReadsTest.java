@@ -1,0 +1,70 @@
+package io.metastore.node.top;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.api.admin.TopRequest;
+import io.metastore.api.admin.TopResponse;
+import io.metastore.api.admin.TopRow;
+import io.metastore.api.etcdserverpb.PutRequest;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.node.NodeServices;
+import io.metastore.node.SoloMember;
+import io.metastore.node.access.Caller;
+import io.metastore.node.access.Origin;
+import io.metastore.node.kv.RangePieces;
+import org.junit.jupiter.api.Test;
+
+final class CountedReadsTest {
+    /** On a busy machine, an interval may end before the reads do. */
+    private static final int ATTEMPTS_MAX = 50;
+
+    private static final RangeRequest RANGE =
+            RangeRequest.newBuilder()
+                    .setKey(copyFromUtf8("a/"))
+                    .setRangeEnd(copyFromUtf8("a0"))
+                    .build();
+
+    @Test
+    void a_streamed_range_counts_with_its_pieces_unless_its_client_is_unknown() throws Exception {
+        try (var member = new SoloMember()) {
+            NodeServices services = member.node().services();
+            var put =
+                    PutRequest.newBuilder()
+                            .setKey(copyFromUtf8("a/1"))
+                            .setValue(copyFromUtf8("x".repeat(10_000)));
+            services.kv()
+                    .put(put.build(), Caller.ofMember(Runnable::run))
+                    .toCompletableFuture()
+                    .join();
+            assertThat(services.callers().wantOrigins()).isFalse();
+
+            TopResponse top = measureReads(services);
+            for (int i = 0; i < ATTEMPTS_MAX && !hasValue(top); i++) {
+                top = measureReads(services);
+            }
+
+            assertThat(hasValue(top)).as(top.toString()).isTrue();
+            assertThat(top.getConnectionsList()).map(TopRow::getAddress).containsExactly("h:1");
+            assertThat(top.getKeysList()).map(TopRow::getKey).containsExactly(RANGE.getKey());
+            assertThat(services.callers().wantOrigins()).isFalse();
+        }
+    }
+
+    private static boolean hasValue(TopResponse top) {
+        return top.getTotal().getBytes() > 10_000 * top.getTotal().getRequests();
+    }
+
+    private static TopResponse measureReads(NodeServices services) {
+        var top = services.top().measure(TopRequest.newBuilder().setIntervalMillis(100).build());
+        for (Origin origin : new Origin[] {new Origin("h:1", "grpc"), Origin.UNKNOWN}) {
+            Caller caller = services.callers().anonymous(origin, Runnable::run);
+            RangePieces pieces =
+                    services.kv().rangeStream(RANGE, caller).toCompletableFuture().join();
+            while (!pieces.isFinished()) {
+                pieces.next();
+            }
+        }
+        return top.toCompletableFuture().join();
+    }
+}
