@@ -90,12 +90,15 @@ final class ImportCheck {
         boolean mark =
                 step.getTimeMillis() != 0 || step.getCompactRevision() != 0 || step.hasAccess();
         require(!loading || !(events || mark), "the cluster has no first copy yet");
-        require(events ? !mark : !open && !step.getPartial(), "a mark is inside a revision");
-        if (events) {
+        // Only the next fragment of a watch shows whether a revision is complete, so its last step
+        // may have no events.
+        boolean ofRevision = events || open;
+        require(ofRevision ? !mark : !step.getPartial(), "a mark is inside a revision");
+        if (ofRevision) {
             revision += open ? 0 : 1;
             open = step.getPartial();
         }
-        if ((events || mark) && step.getRevision() != revision) {
+        if ((ofRevision || mark) && step.getRevision() != revision) {
             throw new IllegalArgumentException(
                     "revision " + step.getRevision() + " has come instead of " + revision);
         }

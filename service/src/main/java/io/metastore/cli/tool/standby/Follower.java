@@ -118,7 +118,11 @@ final class Follower {
             standsBy = false;
             status.importing = true;
             String obstacle = importAll(epoch);
-            if (obstacle.isEmpty() || ++breaks < BREAKS_MAX) {
+            if (obstacle.isEmpty()) {
+                return true;
+            }
+            if (++breaks < BREAKS_MAX) {
+                status.log.log("trying again, in case this passes: " + obstacle);
                 return true;
             }
             status.log.log("cannot follow any more: " + obstacle);

@@ -1,0 +1,58 @@
+package io.metastore.apply;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.mvccpb.Event;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.feed.Changes;
+import io.metastore.feed.ImportStep;
+import org.junit.jupiter.api.Test;
+
+final class ImportCheckTest {
+    private static Changes.Builder put(long revision) {
+        var key =
+                KeyValue.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("k" + revision))
+                        .setCreateRevision(revision)
+                        .setModRevision(revision)
+                        .setVersion(1);
+        return empty(revision).addEvents(Event.newBuilder().setKv(key));
+    }
+
+    private static Changes.Builder empty(long revision) {
+        return Changes.newBuilder().setRevision(revision);
+    }
+
+    private static void check(Changes.Builder... steps) {
+        var member = new ApplyFixture();
+        try (var batch = member.engine.begin()) {
+            var check =
+                    new ImportCheck(
+                            member.store.write(batch),
+                            StandbyState.newBuilder().setMode(StandbyState.Mode.STANDBY).build());
+            for (Changes.Builder step : steps) {
+                check.step(ImportStep.newBuilder().setChanges(step).build());
+            }
+            check.end();
+        }
+    }
+
+    @Test
+    void a_fragment_of_a_watch_may_end_with_the_last_event_of_a_revision() {
+        assertThatCode(() -> check(put(2).setPartial(true), empty(2), put(3)))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void nothing_else_ends_an_open_revision() {
+        assertThatThrownBy(() -> check(put(2).setPartial(true), empty(2).setTimeMillis(1)))
+                .hasMessage("a mark is inside a revision");
+        assertThatThrownBy(() -> check(put(2).setPartial(true), empty(3)))
+                .hasMessage("revision 3 has come instead of 2");
+        assertThatThrownBy(() -> check(put(2).setPartial(true)))
+                .hasMessage("the last revision is incomplete");
+    }
+}
