@@ -64,7 +64,7 @@ function launch(directory, log, options) {
   return spawn(JAVA, [
     `@${join(ROOT, 'service/src/main/jvm/jvm.options')}`, '-XX:TieredStopAtLevel=1', '-Xmx256m',
     ...(existsSync(archive) ? [`-XX:SharedArchiveFile=${archive}`, '-Xshare:auto'] : []),
-    '-jar', join(APP, 'quarkus-run.jar'), 'server', ...options,
+    '-jar', join(APP, 'quarkus-run.jar'), ...options,
   ], {cwd: directory, stdio: ['ignore', log.fd, log.fd]});
 }
 
@@ -86,7 +86,7 @@ export async function startCluster(size = 1, options = []) {
     const directory = await mkdtemp(join(tmpdir(), 'metastore-console-'));
     const log = await open(join(directory, 'log'), 'w');
     const member = launch(directory, log, [
-      '--name', name, '--listen-client-urls', url, '--advertise-client-urls', url,
+      'server', '--name', name, '--listen-client-urls', url, '--advertise-client-urls', url,
       '--listen-peer-urls', peer(i), '--initial-advertise-peer-urls', peer(i),
       '--initial-cluster', cluster, '--election-timeout', ELECTION_TIMEOUT[size],
       '--heartbeat-interval', HEARTBEAT_INTERVAL, ...options,
@@ -112,6 +112,26 @@ export async function startCluster(size = 1, options = []) {
     throw failure;
   }
   return {members, stop};
+}
+
+/**
+ * Runs a command of MetaStore that is no member.
+ *
+ * @param {string[]} words
+ * @returns {Promise<{stop: () => Promise<void>}>}
+ */
+export async function startCommand(words) {
+  const directory = await mkdtemp(join(tmpdir(), 'metastore-console-'));
+  const command = launch(directory, process.stderr, words);
+  running.set(command, directory);
+  const ended = new Promise(resolve => command.on('exit', resolve));
+  const stop = async () => {
+    command.kill('SIGKILL');
+    await ended;
+    await rm(directory, {recursive: true, force: true});
+    running.delete(command);
+  };
+  return {stop};
 }
 
 async function ready(member) {

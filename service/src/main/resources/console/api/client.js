@@ -22,7 +22,7 @@ export function onSignedOut(handler) {
 let localReads = false;
 
 /**
- * Without a leader and at a learner, only this member can be asked; what it says may be old.
+ * Without a leader, at a learner and in a standby, only this member can be asked; what it says may be old.
  *
  * @param {string|false} code of the problem for all other reads; false if they work
  */
@@ -37,8 +37,10 @@ const SERIALIZABLE = /^(kv|api\/v1\/(keys|history|changes|time))\b/;
 /** What to ask for while there is no leader. Everything else would wait in vain. */
 function readable(path, query) {
   if (!localReads || OWN.test(path)) return query;
-  if (!SERIALIZABLE.test(path)) throw new Problem({code: localReads});
-  return {...query, serializable: true};
+  if (SERIALIZABLE.test(path)) return {...query, serializable: true};
+  // A standby answers some of the others, and rejects the rest at once.
+  if (localReads === 'STANDBY') return query;
+  throw new Problem({code: localReads});
 }
 
 /** The address of a path for links. Bytes go as base64: {key: bytes} becomes key64=…. */

@@ -1,4 +1,5 @@
 import {get, readLocally} from './client.js';
+import {standbyOf} from './standby.js';
 import {Store} from './store.js';
 
 const INTERVAL_MILLIS = 3_000;
@@ -26,7 +27,8 @@ export async function look() {
   try {
     const {data} = await readStatus();
     const since = data.cluster.leader ? 0 : health.value.leaderlessSince || Date.now();
-    readLocally(data.member.servesClients === false ? 'LEARNER' : since > 0 && 'NEEDS_LEADER');
+    const local = since > 0 ? 'NEEDS_LEADER' : Boolean(standbyOf(data)) && 'STANDBY';
+    readLocally(data.member.servesClients === false ? 'LEARNER' : local);
     const lost = health.value.lost || Boolean(health.value.status?.cluster.leader);
     health.set({status: data, at: Date.now(), problem: null, leaderlessSince: since, lost});
   } catch (problem) {

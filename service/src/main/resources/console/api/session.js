@@ -1,5 +1,6 @@
 import {compare, fromEntry} from '../parts/bytes.js';
 import {health} from './health.js';
+import {standbyOf} from './standby.js';
 import {Store, useStore} from './store.js';
 
 /**
@@ -20,13 +21,14 @@ export const session = {
   get all() { return sessionStore.value.all; },
   get roles() { return sessionStore.value.roles; },
   get permissions() { return sessionStore.value.permissions; },
-  /** Why nothing can be changed: 'console', 'corrupt', 'leader', 'learner', 'role' or '' if there is no reason. */
+  /** Why nothing can be changed: 'console', 'corrupt', 'leader', 'learner', 'role', 'standby' or '' if there is no reason. */
   get reason() {
     if (document.body.dataset.mode === 'read_only') return 'console';
     if (hasAlarm('CORRUPT')) return 'corrupt';
     if (health.value.leaderlessSince) return 'leader';
     if (health.value.status?.member.servesClients === false) return 'learner';
-    return this.user && !this.all && this.permissions.every(({type}) => type === 'read') ? 'role' : '';
+    if (this.user && !this.all && this.permissions.every(({type}) => type === 'read')) return 'role';
+    return standbyOf(health.value.status) ? 'standby' : '';
   },
   get readOnly() { return this.reason !== ''; },
   /** Whether there is no space for anything new, so that only deletions are possible. */

@@ -14,8 +14,8 @@ import {Space} from './maintenance/space.js';
 export default function Page() {
   const session = useSession();
   const mayChange = session.all && !session.readOnly;
-  // Nothing can be written while the data differs, but what ends this is possible.
-  const mayRepair = session.all && ['', 'corrupt'].includes(session.reason);
+  // Nothing can be written while the data differs, but what ends this is possible. A standby has its own alarms and files.
+  const mayRepair = session.all && ['', 'corrupt', 'standby'].includes(session.reason);
   const state = useResource(readStatus);
   useRefresh(state);
   return html`

@@ -27,7 +27,8 @@ export default function Page() {
   const members = cluster.data?.members;
   useRefresh(cluster, 3_000);
   const [open, setOpen] = useState(null);
-  const mayChange = session.all && !session.readOnly;
+  // A standby has members of its own.
+  const mayChange = session.all && ['', 'standby'].includes(session.reason);
   const Open = open && DIALOGS[open.dialog];
   const close = () => {
     setOpen(null);

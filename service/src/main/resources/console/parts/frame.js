@@ -9,6 +9,7 @@ import {Icon} from './icons.js';
 import {Preferences} from './preferences.js';
 import {ShortcutHelp, useShortcuts} from './shortcuts.js';
 import {SignIn} from './sign-in.js';
+import {StandbyBar} from './standby-bar.js';
 
 /** What surrounds every page. @param {{page: object, children?: any}} props */
 export function Frame({page, children}) {
@@ -33,6 +34,7 @@ export function Frame({page, children}) {
     <${Navigation} page=${page} open=${menu} />
     <main id="content">
       <${HealthBar} />
+      <${StandbyBar} />
       ${children}
     </main>
     ${help && html`<${ShortcutHelp} onClose=${() => setHelp(false)} />`}

@@ -14,7 +14,7 @@ export function HealthBar() {
   const {status, problem, at, leaderlessSince, lost} = useStore(health);
   const session = useSession();
   // Requests that wait for a leader would wait in vain, and others could wait for the end of their pause.
-  useEffect(retry, [leaderlessSince > 0, session.reason === 'learner']);
+  useEffect(retry, [leaderlessSince > 0, session.reason === 'learner', status?.cluster.standby?.mode]);
   if (problem?.code === 'UNREACHABLE') {
     return html`<div class="unreachable"><${Notice} tone="bad" title=${t('health.unreachable')}>
       ${at > 0 && html` <span>${t('health.lastAnswer')} <${Time} at=${at} /></span>`}

@@ -11,11 +11,11 @@ import {KeyName} from './key-name.js';
 /** Codes that have a text of their own; all others show what the member has said. */
 const KNOWN = [
   'UNREACHABLE', 'NO_LEADER', 'NEEDS_LEADER', 'TIMEOUT', 'DRAINING', 'PERMISSION_DENIED', 'COMPACTED',
-  'REVISION_MISMATCH', 'NO_SPACE', 'CORRUPT', 'TOO_LARGE', 'HOST', 'RECOVERING', 'LEARNER',
+  'REVISION_MISMATCH', 'NO_SPACE', 'CORRUPT', 'TOO_LARGE', 'HOST', 'RECOVERING', 'LEARNER', 'STANDBY',
 ];
 
 /** What the user cannot do anything about here is less loud. */
-const TONES = {PERMISSION_DENIED: 'warn', NEEDS_LEADER: 'info', LEARNER: 'info'};
+const TONES = {PERMISSION_DENIED: 'warn', NEEDS_LEADER: 'info', LEARNER: 'info', STANDBY: 'info'};
 
 /**
  * Says what went wrong and what to do about it.
@@ -29,7 +29,7 @@ export function ProblemNotice({problem, retry, check, revisionLink}) {
     ? t('parts.outcomeUnknown')
     : t(KNOWN.includes(code) ? `problem.${code}` : 'problem.other');
   // The messages of etcd say the same as the title.
-  const said = !problem.detail || code === 'COMPACTED' || code === 'RECOVERING'
+  const said = !problem.detail || ['COMPACTED', 'RECOVERING', 'STANDBY'].includes(code)
     || (KNOWN.includes(code) && problem.detail.startsWith('etcdserver: '));
   return html`<${Notice} tone=${TONES[code] ?? 'bad'} title=${title}>
     ${!said && html`<p>${problem.detail}</p>`}

@@ -1,4 +1,5 @@
 import {html} from '../../lib.js';
+import {standbyOf, toneOf} from '../../api/standby.js';
 import {sentences, t} from '../../i18n/text.js';
 import {Icon} from '../../parts/icons.js';
 import {link} from '../../routes.js';
@@ -41,6 +42,9 @@ export function conditionOf(status) {
   }
   const respond = voters.length === 1
     ? t('overview.single') : sentences(t('overview.all', {count: voters.length}), spareText(spare));
+  const standby = standbyOf(status);
+  const tone = standby ? toneOf(standby) : 'info';
+  if (tone !== 'info') return {tone, title: t('overview.notFollowing'), text: respond};
   return {tone: 'good', title: t('overview.healthy'), text: respond};
 }
 
