@@ -40,6 +40,7 @@ var (
 	keepalives = flag.Bool("keepalives", false, "only renew leases, one for each worker")
 	leases     = flag.Int("leases", 0, "only grant this many leases, renew them once and let them expire")
 	ttl        = flag.Duration("ttl", time.Minute, "of these leases; longer than it takes to grant all")
+	lag        = flag.Bool("lag", false, "only watch the objects that another kubeload writes; latency is the age of each event")
 	repeat     = flag.String("repeat", "", "only send the same `put or range` again and again, as cheaply as possible")
 )
 
@@ -63,6 +64,8 @@ func main() {
 		fillStore(ctx, connect(addresses)[0])
 	case *first:
 		timeFirstCalls(ctx, connect(addresses)[0])
+	case *lag:
+		measureLag(ctx, connect(addresses)[0])
 	case *keepalives:
 		renewLeases(ctx, connect(addresses))
 	case *leases > 0:

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -66,6 +67,22 @@ func timeFirstCalls(ctx context.Context, c *clientv3.Client) {
 	txn, event, compaction := millis(written.Sub(begin)), millis(watched.Sub(written)), millis(time.Since(watched))
 	show(map[string]float64{"txnMillis": txn, "watchMillis": event, "compactionMillis": compaction},
 		"first transaction %.1f watch %.1f compaction %.1f ms", txn, event, compaction)
+}
+
+// measureLag counts from when a write was sent until its event arrives here, which may be at a copy of the cluster.
+func measureLag(ctx context.Context, c *clientv3.Client) {
+	r := start(ctx)
+	r.work(1, func(int) {
+		for response := range c.Watch(r.Context, pods, clientv3.WithPrefix()) {
+			if err := response.Err(); err != nil {
+				r.failed(fmt.Errorf("watch: %w", err))
+			}
+			for _, event := range response.Events {
+				sent := must(strconv.ParseInt(string(event.Kv.Value[:min(stampBytes, len(event.Kv.Value))]), 10, 64))
+				r.requests.add(time.Since(time.Unix(0, sent)))
+			}
+		}
+	}).showAs("events", "")
 }
 
 // renewLeases gives each worker a lease and a stream, with one keepalive outstanding.

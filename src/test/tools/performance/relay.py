@@ -21,25 +21,41 @@ class Relay:
         self.lock = threading.Lock()
         self.listeners: list[socket.socket] = []
         self.connections: list[socket.socket] = []
+        self.targets: dict[str, str | None] = {}
 
     def to(self, address: str) -> str:
         """Returns a new address that leads to this one."""
         listener = socket.create_server(("127.0.0.1", 0))
         self.listeners.append(listener)
-        threading.Thread(target=self.accept, args=(listener, int(address.split(":")[1])), daemon=True).start()
-        return f"127.0.0.1:{listener.getsockname()[1]}"
+        own = f"127.0.0.1:{listener.getsockname()[1]}"
+        self.targets[own] = address
+        threading.Thread(target=self.accept, args=(listener, own), daemon=True).start()
+        return own
+
+    def redirect(self, targets: dict[str, str | None]) -> None:
+        """Lets addresses of the relay lead to others, or nowhere, and breaks all connections."""
+        with self.lock:
+            self.targets |= targets
+            shut(self.connections)
+            self.connections.clear()
 
     def close(self) -> None:
         shut(self.listeners + self.connections)
 
-    def accept(self, listener: socket.socket, port: int) -> None:
+    def accept(self, listener: socket.socket, own: str) -> None:
         with listener, contextlib.suppress(OSError):
             while True:
-                threading.Thread(target=self.connect, args=(listener.accept()[0], port), daemon=True).start()
+                threading.Thread(target=self.connect, args=(listener.accept()[0], own), daemon=True).start()
 
-    def connect(self, near: socket.socket, port: int) -> None:
-        with near, contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", port)) as far:
-            self.connections += [near, far]
+    def connect(self, near: socket.socket, own: str) -> None:
+        with self.lock:
+            target = self.targets[own]
+            self.connections.append(near)
+        if not target:
+            near.close()
+            return
+        with near, contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", int(target.split(":")[1]))) as far:
+            self.connections.append(far)
             back = threading.Thread(target=self.forward, args=(far, near), daemon=True)
             back.start()
             self.forward(near, far)

@@ -34,6 +34,21 @@ class RelayTest(unittest.TestCase):
                 self.assertGreaterEqual(time.monotonic() - begun, 0.1)
                 self.assertEqual(client.recv(4), b"")
 
+    def test_a_redirection_breaks_connections_and_moves_the_address(self) -> None:
+        with (socket.create_server(("127.0.0.1", 0)) as old, socket.create_server(("127.0.0.1", 0)) as new,
+              contextlib.closing(Relay(0)) as relay):
+            own = relay.to(f"127.0.0.1:{old.getsockname()[1]}")
+            address = ("127.0.0.1", int(own.split(":")[1]))
+            with socket.create_connection(address, 30) as client, old.accept()[0]:
+                relay.redirect({own: None})
+                self.assertEqual(client.recv(4), b"")
+            with socket.create_connection(address, 30) as client:
+                self.assertEqual(client.recv(4), b"")
+            relay.redirect({own: f"127.0.0.1:{new.getsockname()[1]}"})
+            with socket.create_connection(address, 30) as client, new.accept()[0] as served:
+                client.sendall(b"ping")
+                self.assertEqual(served.recv(4), b"ping")
+
 
 if __name__ == "__main__":
     unittest.main()
