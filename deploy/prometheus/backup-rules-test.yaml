@@ -25,21 +25,25 @@ tests:
           - exp_labels: {job: prod, severity: critical}
             exp_annotations:
               summary: The latest changes of the cluster cannot be restored. The agent's log says why.
+              runbook_url: backup.md#watch-it
       - eval_time: 45m
         alertname: MetaStoreBackupAgentGone
         exp_alerts:
           - exp_labels: {job: prod, severity: critical}
             exp_annotations:
               summary: No agent of this backup responds.
+              runbook_url: backup.md#watch-it
       - eval_time: 60m
         alertname: MetaStoreBackupBaseOld
         exp_alerts:
           - exp_labels: {job: old, severity: warning}
             exp_annotations:
               summary: The agent stores no new base, so a restore takes longer and longer.
+              runbook_url: backup.md#watch-it
       - eval_time: 1m
         alertname: MetaStoreBackupGap
         exp_alerts:
           - exp_labels: {job: prod, severity: warning}
             exp_annotations:
               summary: The agent has missed revisions. metastore backup list shows which.
+              runbook_url: backup.md#watch-it

@@ -1,5 +1,5 @@
 # Alerts for `metastore backup run`, for the rule_files of Prometheus or the spec of a PrometheusRule.
-# They expect one job for the agents of each location (docs/backup.md).
+# They expect one job for the agents of each location (docs/backup.md). member-rules.yaml explains runbook_url.
 groups:
   - name: metastore-backup
     rules:
@@ -12,6 +12,7 @@ groups:
           severity: critical
         annotations:
           summary: The latest changes of the cluster cannot be restored. The agent's log says why.
+          runbook_url: "{{ $externalLabels.metastore_docs }}backup.md#watch-it"
       - alert: MetaStoreBackupAgentGone
         expr: >-
           count by (namespace, job) (count_over_time(metastore_backup_interval_seconds[1d]))
@@ -21,6 +22,7 @@ groups:
           severity: critical
         annotations:
           summary: No agent of this backup responds.
+          runbook_url: "{{ $externalLabels.metastore_docs }}backup.md#watch-it"
       - alert: MetaStoreBackupBaseOld
         expr: >-
           min by (namespace, job)
@@ -30,6 +32,7 @@ groups:
           severity: warning
         annotations:
           summary: The agent stores no new base, so a restore takes longer and longer.
+          runbook_url: "{{ $externalLabels.metastore_docs }}backup.md#watch-it"
       - alert: MetaStoreBackupGap
         # A gap is often found at the start, before the first scrape, where increase() would miss it.
         expr: >-
@@ -39,3 +42,4 @@ groups:
           severity: warning
         annotations:
           summary: The agent has missed revisions. metastore backup list shows which.
+          runbook_url: "{{ $externalLabels.metastore_docs }}backup.md#watch-it"

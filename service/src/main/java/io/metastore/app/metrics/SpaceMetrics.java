@@ -52,6 +52,10 @@ public final class SpaceMetrics {
                 "etcd_server_quota_backend_bytes",
                 "The quota of the store; negative for no limit.",
                 node.space()::quotaBytes);
+        meters.gauge(
+                "metastore_history_percent",
+                "Share of the keys' data that a compaction can remove; -1 unless the quota is almost full.",
+                () -> node.maintenance().quotaWarning().historyPercent().orElse(-1));
         meters.flag(
                 "etcd_disk_defrag_inflight",
                 "Whether a defragmentation is running.",

@@ -1,0 +1,158 @@
+# promtool test rules member-rules-test.yaml
+rule_files:
+  - member-rules.yaml
+evaluation_interval: 1m
+# Each alert is silent at first, and fires after its cause has lasted.
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'etcd_mvcc_db_total_size_in_use_in_bytes{job="prod", instance="m1"}', values: 70+0x10 85+0x80}
+      - {series: 'etcd_server_quota_backend_bytes{job="prod", instance="m1"}', values: 100+0x90}
+      - {series: 'metastore_cluster_level{job="prod", instance="m1"}', values: 4+0x90}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreQuotaAlmostFull}
+      - eval_time: 25m
+        alertname: MetaStoreQuotaAlmostFull
+        exp_alerts:
+          - exp_labels: {job: prod, severity: warning}
+            exp_annotations:
+              summary: The data takes more than 80 % of its quota. Writes stop at 100 %.
+              runbook_url: production.md#quota
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_history_percent{job="prod", instance="m1"}', values: -1+0x10 70+0x80}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreQuotaMostlyHistory}
+      - eval_time: 25m
+        alertname: MetaStoreQuotaMostlyHistory
+        exp_alerts:
+          - exp_labels: {job: prod, severity: warning}
+            exp_annotations:
+              summary: The quota is almost full, and a compaction would free more than half of the data.
+              runbook_url: production.md#compaction
+  - interval: 1m
+    input_series:
+      - {series: 'etcd_debugging_server_alarms{job="prod", instance="m1", alarm_type="NOSPACE"}', values: 0+0x10 1+0x80}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreNoSpace}
+      - eval_time: 12m
+        alertname: MetaStoreNoSpace
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: The alarm NOSPACE blocks all writes.
+              runbook_url: production.md#recover-from-nospace
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_disk_free_bytes{job="prod", instance="m1"}', values: 900+0x10 300+0x80}
+      - {series: 'metastore_disk_reserve_bytes{job="prod", instance="m1"}', values: 100+0x90}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreDiskAlmostFull}
+      - eval_time: 25m
+        alertname: MetaStoreDiskAlmostFull
+        exp_alerts:
+          - exp_labels: {job: prod, instance: m1, severity: warning}
+            exp_annotations:
+              summary: The disk of this member is almost full. Enlarge it before the member rejects writes.
+              runbook_url: limits.md#data
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_client_refusals_total{job="prod", instance="m1", limit="max-connections"}', values: 5+0x20 6+1x70}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: MetaStoreRefusesConnections}
+      - eval_time: 40m
+        alertname: MetaStoreRefusesConnections
+        exp_alerts:
+          - exp_labels: {job: prod, limit: max-connections, severity: warning}
+            exp_annotations:
+              summary: Clients keep reaching the limit max-connections.
+              runbook_url: limits.md#connections
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_message_memory_refusals_total{job="prod", instance="m1"}', values: 0+0x90}
+      - {series: 'metastore_watcher_refusals_total{job="prod", instance="m1"}', values: 5+0x20 6+1x70}
+      - {series: 'metastore_passwords_rejected_total{job="prod", instance="m1"}', values: 0+0x90}
+      - {series: 'metastore_lock_waiters_rejected_total{job="prod", instance="m1"}', values: 0+0x90}
+      - {series: 'metastore_browse_rejected_total{job="prod", instance="m1"}', values: 0+0x90}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: MetaStoreRefusesRequests}
+      - eval_time: 40m
+        alertname: MetaStoreRefusesRequests
+        exp_alerts:
+          - exp_labels: {job: prod, severity: warning}
+            exp_annotations:
+              summary: Members keep refusing requests. The dashboard names the limit, and metastore top the client.
+              runbook_url: limits.md#requests
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_certificate_days_left{job="prod", instance="m1"}', values: 14+0x10 13+0x80}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreCertificateExpires}
+      - eval_time: 25m
+        alertname: MetaStoreCertificateExpires
+        exp_alerts:
+          - exp_labels: {job: prod, instance: m1, severity: warning}
+            exp_annotations:
+              summary: A certificate of this member expires within two weeks.
+              runbook_url: security.md#renew-certificates
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_certificate_problem{job="prod", instance="m1"}', values: 0+0x10 1+0x80}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreCertificateUnusable}
+      - eval_time: 25m
+        alertname: MetaStoreCertificateUnusable
+        exp_alerts:
+          - exp_labels: {job: prod, instance: m1, severity: critical}
+            exp_annotations:
+              summary: A certificate of this member has expired, or its new one cannot be used.
+              runbook_url: security.md#renew-certificates
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_member_corrupt{job="prod", instance="m1"}', values: 0+0x10 1+0x80}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreMemberCorrupt}
+      - eval_time: 25m
+        alertname: MetaStoreMemberCorrupt
+        exp_alerts:
+          - exp_labels: {job: prod, instance: m1, severity: critical}
+            exp_annotations:
+              summary: The data of this member differs from that of the others, and writes are blocked.
+              runbook_url: members.md#replace-a-member-whose-data-differs
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_repair_refused{job="prod", instance="m1"}', values: 0+0x10 1+0x80}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreRepairRefused}
+      - eval_time: 25m
+        alertname: MetaStoreRepairRefused
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: A member needs a repair that the leader does not dare. The leader's log says why.
+              runbook_url: members.md#automatic-repair
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_standby_lag_seconds{job="prod", instance="m1"}', values: 0.3+0x10 61+60x80}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreStandbyBehind}
+      - eval_time: 25m
+        alertname: MetaStoreStandbyBehind
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: The standby is more than a minute behind its primary. metastore standby status says why.
+              runbook_url: standby.md
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_highest_level{job="prod", instance="m1"}', values: 5+0x5000}
+      - {series: 'metastore_cluster_level{job="prod", instance="m1"}', values: 4+0x5000}
+    alert_rule_test:
+      - {eval_time: 4000m, alertname: MetaStoreUpgradeUnfinished}
+      - eval_time: 4400m
+        alertname: MetaStoreUpgradeUnfinished
+        exp_alerts:
+          - exp_labels: {job: prod, severity: info}
+            exp_annotations:
+              summary: An upgrade has been unfinished for three days. Upgrade all members, then run metastore upgrade finish.
+              runbook_url: upgrade.md#finish

@@ -1,0 +1,106 @@
+# Alerts for what etcd's rules do not know, for the rule_files of Prometheus or the spec of a PrometheusRule.
+# They expect one job for the members of each cluster. Set the external label metastore_docs to the URL of the directory
+# docs, with a slash at its end, and each runbook_url becomes a link (docs/production.md).
+groups:
+  - name: metastore
+    rules:
+      - alert: MetaStoreQuotaAlmostFull
+        expr: >-
+          max by (namespace, job)
+          (etcd_mvcc_db_total_size_in_use_in_bytes / (etcd_server_quota_backend_bytes > 0) and metastore_cluster_level) > 0.8
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: The data takes more than 80 % of its quota. Writes stop at 100 %.
+          runbook_url: "{{ $externalLabels.metastore_docs }}production.md#quota"
+      - alert: MetaStoreQuotaMostlyHistory
+        expr: max by (namespace, job) (metastore_history_percent) > 50
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: The quota is almost full, and a compaction would free more than half of the data.
+          runbook_url: "{{ $externalLabels.metastore_docs }}production.md#compaction"
+      - alert: MetaStoreNoSpace
+        expr: max by (namespace, job) (etcd_debugging_server_alarms{alarm_type="NOSPACE"}) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: The alarm NOSPACE blocks all writes.
+          runbook_url: "{{ $externalLabels.metastore_docs }}production.md#recover-from-nospace"
+      - alert: MetaStoreDiskAlmostFull
+        expr: metastore_disk_free_bytes < 4 * metastore_disk_reserve_bytes
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: The disk of this member is almost full. Enlarge it before the member rejects writes.
+          runbook_url: "{{ $externalLabels.metastore_docs }}limits.md#data"
+      - alert: MetaStoreRefusesConnections
+        expr: sum by (namespace, job, limit) (rate(metastore_client_refusals_total[5m])) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: Clients keep reaching the limit {{ $labels.limit }}.
+          runbook_url: "{{ $externalLabels.metastore_docs }}limits.md#connections"
+      - alert: MetaStoreRefusesRequests
+        expr: >-
+          sum by (namespace, job) (rate(metastore_message_memory_refusals_total[5m])
+          + rate(metastore_watcher_refusals_total[5m]) + rate(metastore_passwords_rejected_total[5m])
+          + rate(metastore_lock_waiters_rejected_total[5m]) + rate(metastore_browse_rejected_total[5m])) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: Members keep refusing requests. The dashboard names the limit, and metastore top the client.
+          runbook_url: "{{ $externalLabels.metastore_docs }}limits.md#requests"
+      - alert: MetaStoreCertificateExpires
+        expr: metastore_certificate_days_left < 14
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: A certificate of this member expires within two weeks.
+          runbook_url: "{{ $externalLabels.metastore_docs }}security.md#renew-certificates"
+      - alert: MetaStoreCertificateUnusable
+        expr: metastore_certificate_problem == 1
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: A certificate of this member has expired, or its new one cannot be used.
+          runbook_url: "{{ $externalLabels.metastore_docs }}security.md#renew-certificates"
+      - alert: MetaStoreMemberCorrupt
+        expr: metastore_member_corrupt == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: The data of this member differs from that of the others, and writes are blocked.
+          runbook_url: "{{ $externalLabels.metastore_docs }}members.md#replace-a-member-whose-data-differs"
+      - alert: MetaStoreRepairRefused
+        expr: max by (namespace, job) (metastore_repair_refused) == 1
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: A member needs a repair that the leader does not dare. The leader's log says why.
+          runbook_url: "{{ $externalLabels.metastore_docs }}members.md#automatic-repair"
+      - alert: MetaStoreStandbyBehind
+        expr: min by (namespace, job) (metastore_standby_lag_seconds) > 60
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: The standby is more than a minute behind its primary. metastore standby status says why.
+          runbook_url: "{{ $externalLabels.metastore_docs }}standby.md"
+      - alert: MetaStoreUpgradeUnfinished
+        expr: max by (namespace, job) (metastore_highest_level) > max by (namespace, job) (metastore_cluster_level)
+        for: 3d
+        labels:
+          severity: info
+        annotations:
+          summary: An upgrade has been unfinished for three days. Upgrade all members, then run metastore upgrade finish.
+          runbook_url: "{{ $externalLabels.metastore_docs }}upgrade.md#finish"
