@@ -107,6 +107,7 @@ public final class NodeServices {
                         node.consensus,
                         log.proposals());
         standby = standby(node);
+        upgrades.tellRepairObstacle(node.repair()::refusal);
     }
 
     private static StandbyService standby(Node node) {

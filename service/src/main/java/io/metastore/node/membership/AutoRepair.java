@@ -284,6 +284,11 @@ public final class AutoRepair {
         return refusals.isRecent();
     }
 
+    /** What this member, as the leader, has just refused, and why; otherwise empty. */
+    public String refusal() {
+        return refusals.recent();
+    }
+
     /** The time of the cluster's last repair, in seconds since 1970; 0 if there was none. */
     public long lastSeconds() {
         return cluster.lastReplacement().getUnixSeconds();

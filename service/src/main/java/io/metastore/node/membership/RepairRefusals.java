@@ -23,6 +23,7 @@ final class RepairRefusals {
     private final LongSupplier nanoTime;
     private final Map<Long, Logged> logged = new HashMap<>();
     private @Nullable Long lastNanos;
+    private String last = "";
 
     RepairRefusals(Consumer<LogLine> log, LongSupplier nanoTime) {
         this.log = log;
@@ -35,21 +36,25 @@ final class RepairRefusals {
     synchronized void refused(long memberId, String obstacle) {
         long now = nanoTime.getAsLong();
         lastNanos = now;
+        String what = memberId == 0 ? "the cluster" : "member " + Long.toHexString(memberId);
+        last = "cannot repair %s: %s".formatted(what, obstacle);
         logged.values().removeIf(line -> now - line.nanos() >= REPEAT_NANOS);
         // The free space changes all the time.
         String kind = obstacle.replaceAll("[0-9]+ MiB", "");
         Logged before = logged.get(memberId);
         if (before == null || !before.kind().equals(kind)) {
             logged.put(memberId, new Logged(kind, now));
-            String what = memberId == 0 ? "the cluster" : "member " + Long.toHexString(memberId);
-            log.accept(
-                    LogLine.warn("cannot repair %s: %s".formatted(what, obstacle))
-                            .fact("member-id", Long.toHexString(memberId)));
+            log.accept(LogLine.warn(last).fact("member-id", Long.toHexString(memberId)));
         }
     }
 
     synchronized void repaired() {
         lastNanos = null;
+    }
+
+    /** The last refusal; empty unless it is recent. */
+    synchronized String recent() {
+        return isRecent() ? last : "";
     }
 
     synchronized boolean isRecent() {

@@ -11,6 +11,7 @@ import io.metastore.api.etcdserverpb.Member;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
 import io.metastore.command.LevelRaise;
+import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.level.ThisProgram;
 import io.metastore.member.Identity;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Raises the level of the cluster: when an operator finishes an upgrade, and by itself in a new
@@ -43,6 +45,7 @@ public final class UpgradeService {
     private final Consensus consensus;
     private final PeerRequestSender requests;
     private final Proposals proposals;
+    private Supplier<String> repairObstacle = () -> "";
 
     public UpgradeService(
             Identity identity,
@@ -56,6 +59,11 @@ public final class UpgradeService {
         this.consensus = consensus;
         this.requests = new PeerRequestSender(consensus);
         this.proposals = proposals;
+    }
+
+    /** Called once, before the first request. */
+    public void tellRepairObstacle(Supplier<String> obstacle) {
+        repairObstacle = obstacle;
     }
 
     /** The program of this member, and the level that it has applied. */
@@ -80,7 +88,11 @@ public final class UpgradeService {
     }
 
     private VersionResponse versionWithSnapshots() {
-        var response = version().toBuilder().setLeaderPriority(cluster.leaderPriority());
+        var response =
+                version().toBuilder()
+                        .setLeaderPriority(cluster.leaderPriority())
+                        .setCanRepair(level.current() >= Level.REPAIR.number())
+                        .setRepairObstacle(repairObstacle.get());
         for (SnapshotTransfer transfer : consensus.transfers()) {
             response.addSnapshotsBuilder()
                     .setMemberId(transfer.memberId())
