@@ -42,6 +42,14 @@ spec:
       name: "Healthy"
       priority: 0
       type: "integer"
+    - jsonPath: ".status.standby.lagSeconds"
+      name: "Lag"
+      priority: 1
+      type: "number"
+    - jsonPath: ".status.standby.mode"
+      name: "Mode"
+      priority: 1
+      type: "string"
     - jsonPath: ".status.step"
       name: "Step"
       priority: 0
@@ -130,6 +138,11 @@ spec:
                     maxItems: 64
                     type: "array"
                 type: "object"
+              autoRepair:
+                default: true
+                description: "Whether a member with wrong or damaged data is replaced\
+                  \ by a fresh copy. The damaged data stays on its volume."
+                type: "boolean"
               backup:
                 description: "Scheduled and continuous backups."
                 properties:
@@ -282,6 +295,13 @@ spec:
                 maxLength: 512
                 minLength: 1
                 type: "string"
+              leaderZones:
+                description: "Zones in which the leader should run, the best one first,\
+                  \ as in the label topology.kubernetes.io/zone of the nodes."
+                items:
+                  type: "string"
+                maxItems: 8
+                type: "array"
               networkPolicy:
                 default: true
                 description: "Whether to create a network policy that allows only\
@@ -978,6 +998,137 @@ spec:
                   rule: "!(has(self.toTime) && has(self.toRevision))"
                 - message: "toTime must have a date and a zone, such as 2027-01-05T09:41:07Z"
                   rule: "!has(self.toTime) || self.toTime.matches('^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9]([.][0-9]+)?(Z|[+-][01][0-9]:[0-5][0-9])$')"
+              standby:
+                description: "Keeps this cluster equal to another one, until it is\
+                  \ promoted."
+                properties:
+                  backup:
+                    description: "Continuous backup of the primary, for changes that\
+                      \ it has compacted."
+                    properties:
+                      claimName:
+                        description: "Persistent volume claim that contains the backup."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                      directory:
+                        description: "Directory on the claim or below the prefix."
+                        maxLength: 255
+                        minLength: 1
+                        pattern: "^[A-Za-z0-9_][A-Za-z0-9_./-]*$"
+                        type: "string"
+                      keySecret:
+                        description: "Secret whose entry backup.key has encrypted\
+                          \ the backup."
+                        maxLength: 253
+                        minLength: 1
+                        type: "string"
+                      s3:
+                        description: "S3 bucket that contains the backup, instead\
+                          \ of a claim."
+                        properties:
+                          bucket:
+                            description: "Name of an existing bucket."
+                            maxLength: 255
+                            minLength: 3
+                            pattern: "^[A-Za-z0-9][A-Za-z0-9._-]*$"
+                            type: "string"
+                          credentialsSecret:
+                            description: "Secret in the same namespace with the keys\
+                              \ AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and optionally\
+                              \ AWS_SESSION_TOKEN. Default: the identity of the pod's\
+                              \ service account."
+                            maxLength: 253
+                            minLength: 1
+                            type: "string"
+                          endpoint:
+                            description: "URL of the S3 service, such as https://s3.example.com\
+                              \ (default: AWS)."
+                            maxLength: 512
+                            minLength: 1
+                            pattern: "^https?://[A-Za-z0-9.:\\[\\]-]+(/[A-Za-z0-9_./-]*)?$"
+                            type: "string"
+                          forcePathStyle:
+                            description: "Whether to put the bucket name in the URL\
+                              \ path instead of the host name (default: true if endpoint\
+                              \ is set)."
+                            type: "boolean"
+                          prefix:
+                            description: "Prefix for file names, like a directory."
+                            maxLength: 512
+                            minLength: 1
+                            pattern: "^[A-Za-z0-9_][A-Za-z0-9_.-]*(/[A-Za-z0-9_.-]+)*/?$"
+                            type: "string"
+                          region:
+                            description: "Region of the bucket."
+                            maxLength: 64
+                            minLength: 1
+                            pattern: "^[A-Za-z0-9-]+$"
+                            type: "string"
+                        required:
+                        - "bucket"
+                        type: "object"
+                    required:
+                    - "directory"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "set either claimName or s3"
+                      rule: "has(self.claimName) != has(self.s3)"
+                  from:
+                    description: "Client URLs of the primary, MetaStore or etcd, separated\
+                      \ by commas."
+                    maxLength: 2048
+                    minLength: 1
+                    type: "string"
+                  promote:
+                    description: "Makes this cluster the primary, once. Switch loses\
+                      \ nothing. AcceptDataLoss is for a primary that is gone: if\
+                      \ it still runs, there are two."
+                    enum:
+                    - "AcceptDataLoss"
+                    - "Switch"
+                    type: "string"
+                  resources:
+                    description: "Resource requests and limits of the follower."
+                    properties:
+                      claims:
+                        items:
+                          properties:
+                            name:
+                              type: "string"
+                            request:
+                              type: "string"
+                          type: "object"
+                        type: "array"
+                      limits:
+                        additionalProperties:
+                          anyOf:
+                          - type: "integer"
+                          - type: "string"
+                          x-kubernetes-int-or-string: true
+                        type: "object"
+                      requests:
+                        additionalProperties:
+                          anyOf:
+                          - type: "integer"
+                          - type: "string"
+                          x-kubernetes-int-or-string: true
+                        type: "object"
+                    type: "object"
+                  secretName:
+                    description: "Secret in the same namespace for the connection\
+                      \ to the primary, with any of ca.crt, tls.crt and tls.key, username\
+                      \ and password."
+                    maxLength: 253
+                    minLength: 1
+                    type: "string"
+                required:
+                - "from"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "from must be URLs with a port, separated by commas, such\
+                    \ as https://a.example.com:2379"
+                  rule: "!has(self.from) || self.from.matches('^https?://[][A-Za-z0-9.:_-]+:[0-9]+(,https?://[][A-Za-z0-9.:_-]+:[0-9]+)*$')"
               storage:
                 default: {}
                 description: "Storage engine and volumes of the members."
@@ -1119,6 +1270,14 @@ spec:
               rule: "has(self.auth) || !has(oldSelf.auth)"
             - message: "auth requires tls, because users are identified by certificates"
               rule: "!has(self.auth) || has(self.tls)"
+            - message: "leaderZones must be values of the label topology.kubernetes.io/zone,\
+                \ such as eu-west-1a"
+              rule: "!has(self.leaderZones) || self.leaderZones.all(z, z != '' &&\
+                \ size(z) <= 63)"
+            - message: "standby.secretName requires tls, because the standby gets\
+                \ the users of the primary, and the operator then signs in with a\
+                \ certificate"
+              rule: "!has(self.standby) || !has(self.standby.secretName) || has(self.tls)"
           status:
             properties:
               backup:
@@ -1214,6 +1373,38 @@ spec:
               selector:
                 description: "Label selector for the pods."
                 type: "string"
+              standby:
+                description: "The mode and the lag, if the cluster is or is to be\
+                  \ a standby."
+                properties:
+                  handled:
+                    description: "The value of spec.standby.promote that has had its\
+                      \ turn."
+                    enum:
+                    - "AcceptDataLoss"
+                    - "Switch"
+                    type: "string"
+                  lagRevisions:
+                    description: "Revisions that the standby lacks, as far as the\
+                      \ follower knows."
+                    type: "integer"
+                  lagSeconds:
+                    description: "Age of the newest moment of the primary that the\
+                      \ standby has."
+                    type: "number"
+                  mode:
+                    description: "Empty, Loading, Standby or Primary. It stays when\
+                      \ members are unreachable."
+                    enum:
+                    - "Empty"
+                    - "Loading"
+                    - "Primary"
+                    - "Standby"
+                    type: "string"
+                  primary:
+                    description: "Client URLs of the primary."
+                    type: "string"
+                type: "object"
               step:
                 description: "What the operator is doing or waiting for."
                 type: "string"

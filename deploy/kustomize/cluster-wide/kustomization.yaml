@@ -6,3 +6,4 @@ resources:
   - namespace.yaml
   - ../base
   - role.yaml
+  - nodes-role.yaml

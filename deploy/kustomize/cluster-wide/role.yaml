@@ -28,20 +28,21 @@ rules:
   - apiGroups: [""]
     resources: [services]
     verbs: [list, watch, create, patch, delete]
-  # The agent of a continuous backup, which is removed together with its service.
+  # The agent of a continuous backup and the follower of a standby, which are removed with their services.
   - apiGroups: [apps]
     resources: [deployments]
     verbs: [list, watch, create, patch, delete]
-  # Deleting a pod is how it is restarted with another template.
+  # Deleting a pod is how it is restarted with another template. An annotation has its priority as a leader.
   - apiGroups: [""]
     resources: [pods]
-    verbs: [get, list, watch, delete]
+    verbs: [get, list, watch, patch, delete]
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, create, patch, delete]
+  # A promotion that is withdrawn from the spec must not go on.
   - apiGroups: [batch]
     resources: [jobs]
-    verbs: [get, list, watch, create, patch]
+    verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [list, watch, create, patch]

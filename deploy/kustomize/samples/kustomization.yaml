@@ -5,3 +5,4 @@ resources:
   - one-member.yaml
   - backups-in-s3.yaml
   - secure.yaml
+  - standby.yaml

@@ -30,6 +30,7 @@ spec:
   template:
     metadata:
       annotations:
+        metastore.io/auto-repair: "true"
         metastore.io/template: "d296f0050f8914df"
         note: "kept"
       labels:
@@ -91,6 +92,8 @@ spec:
           value: "-Xmx2g"
         - name: "TZ"
           value: "UTC"
+        - name: "JDK_JAVA_OPTIONS"
+          value: "-Dmetastore.auto-repair=true"
         image: "example.com/metastore:2.0.0"
         livenessProbe:
           failureThreshold: 6

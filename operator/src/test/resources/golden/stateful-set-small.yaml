@@ -30,6 +30,7 @@ spec:
   template:
     metadata:
       annotations:
+        metastore.io/auto-repair: "true"
         metastore.io/template: "1532ffb06ab73cbd"
       labels:
         app.kubernetes.io/component: "member"
@@ -82,6 +83,8 @@ spec:
               key: "state"
               name: "small-join"
               optional: false
+        - name: "JDK_JAVA_OPTIONS"
+          value: "-Dmetastore.auto-repair=true"
         image: "example.com/metastore:1.2.3"
         livenessProbe:
           failureThreshold: 6

@@ -30,6 +30,7 @@ spec:
   template:
     metadata:
       annotations:
+        metastore.io/auto-repair: "true"
         metastore.io/template: "47813f18c7720f65"
       labels:
         app.kubernetes.io/component: "member"
@@ -91,6 +92,8 @@ spec:
               key: "state"
               name: "secure-join"
               optional: false
+        - name: "JDK_JAVA_OPTIONS"
+          value: "-Dmetastore.auto-repair=true"
         image: "example.com/metastore:1.2.3"
         livenessProbe:
           failureThreshold: 6

@@ -3,7 +3,8 @@ package io.metastore.operator.api;
 import org.jspecify.annotations.Nullable;
 
 /** The location of backups: either a claim or S3. The schema enforces that exactly one is set. */
-public sealed interface BackupPlace permits BackupSchedule, BackupSpec, RestoreSource {
+public sealed interface BackupPlace
+        permits BackupSchedule, BackupSpec, RestoreSource, StandbyBackup {
     /** The schema's rule for such locations. */
     String ONE_PLACE = "has(self.claimName) != has(self.s3)";
 

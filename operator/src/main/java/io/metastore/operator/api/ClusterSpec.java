@@ -10,6 +10,7 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.model.annotation.SpecReplicas;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,15 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
         value = "!has(self.auth) || has(self.tls)",
         message = "auth requires tls, because users are identified by certificates")
+@ValidationRule(
+        value = "!has(self.leaderZones) || self.leaderZones.all(z, z != '' && size(z) <= 63)",
+        message =
+                "leaderZones must be values of the label topology.kubernetes.io/zone, such as eu-west-1a")
+@ValidationRule(
+        value = "!has(self.standby) || !has(self.standby.secretName) || has(self.tls)",
+        message =
+                "standby.secretName requires tls, because the standby gets the users of the primary,"
+                        + " and the operator then signs in with a certificate")
 public record ClusterSpec(
         @Required
                 @Min(1)
@@ -95,6 +105,18 @@ public record ClusterSpec(
                 @Nullable BackupSchedule backup,
         @JsonPropertyDescription("Backup to create the cluster from.")
                 @Nullable RestoreSource restore,
+        @JsonPropertyDescription("Keeps this cluster equal to another one, until it is promoted.")
+                @Nullable StandbySpec standby,
+        @Size(max = 8)
+                @JsonPropertyDescription(
+                        "Zones in which the leader should run, the best one first, as in the label"
+                                + " topology.kubernetes.io/zone of the nodes.")
+                @Nullable List<String> leaderZones,
+        @Default("true")
+                @JsonPropertyDescription(
+                        "Whether a member with wrong or damaged data is replaced by a fresh copy."
+                                + " The damaged data stays on its volume.")
+                @Nullable Boolean autoRepair,
         @Default("false")
                 @JsonPropertyDescription("Whether the operator makes no changes to the cluster.")
                 @Nullable Boolean paused) {
@@ -130,6 +152,14 @@ public record ClusterSpec(
 
     public boolean hasNetworkPolicy() {
         return networkPolicy == null || networkPolicy;
+    }
+
+    public List<String> leaderZonesOrEmpty() {
+        return leaderZones == null ? List.of() : leaderZones;
+    }
+
+    public boolean repairs() {
+        return autoRepair == null || autoRepair;
     }
 
     public boolean isPaused() {

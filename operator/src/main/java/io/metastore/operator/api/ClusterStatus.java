@@ -34,5 +34,12 @@ public record ClusterStatus(
                 @Nullable String step,
         @JsonPropertyDescription("Latest complete backup.") @Nullable LastBackup lastBackup,
         @JsonPropertyDescription("The continuous backup.") @Nullable ContinuousStatus backup,
+        @JsonPropertyDescription("The mode and the lag, if the cluster is or is to be a standby.")
+                @Nullable StandbyStatus standby,
         @Nullable List<MemberStatus> members,
-        @Nullable List<Condition> conditions) {}
+        @Nullable List<Condition> conditions) {
+    /** Whether the cluster is neither a standby nor about to become one. */
+    public boolean takesWrites() {
+        return standby == null || standby.mode() == Mode.Primary;
+    }
+}

@@ -46,6 +46,12 @@ import io.fabric8.kubernetes.model.annotation.Version;
         name = "Restorable",
         jsonPath = ".status.backup.restorableUntil",
         priority = 1)
+@AdditionalPrinterColumn(name = "Mode", jsonPath = ".status.standby.mode", priority = 1)
+@AdditionalPrinterColumn(
+        name = "Lag",
+        jsonPath = ".status.standby.lagSeconds",
+        type = AdditionalPrinterColumn.Type.NUMBER,
+        priority = 1)
 @AdditionalPrinterColumn(name = "Step", jsonPath = ".status.step")
 @AdditionalPrinterColumn(
         name = "Age",

@@ -9,6 +9,8 @@ import io.metastore.operator.api.S3Storage;
 import io.metastore.operator.manifest.ToolJobs.Mount;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,11 @@ record BackupAccess(
     private static final String VOLUME = "backup";
     private static final String DIRECTORY = "/backup";
     private static final String KEY_DIRECTORY = "/etc/metastore/key";
+    private static final String PRIMARY_DIRECTORY = "/etc/metastore/primary";
     private static final String KEY_FILE = "backup.key";
+
+    /** For a tool that uses no backup. */
+    static final BackupAccess NONE = new BackupAccess("", List.of(), List.of(), List.of());
 
     static BackupAccess to(BackupPlace place, String file, boolean readOnly) {
         S3Storage bucket = place.s3();
@@ -68,6 +74,30 @@ record BackupAccess(
                 : this;
     }
 
+    /** Adds what the secret for the primary of a standby has. */
+    BackupAccess withPrimary(@Nullable String secret, Set<String> entries) {
+        if (secret == null) {
+            return this;
+        }
+        List<String> flags = new ArrayList<>();
+        List<EnvVar> all = new ArrayList<>(variables);
+        for (String entry : new TreeSet<>(entries)) {
+            String file = PRIMARY_DIRECTORY + "/" + entry;
+            switch (entry) {
+                case TlsSecrets.AUTHORITY -> flags.add("--from-cacert=" + file);
+                case TlsSecrets.CERTIFICATE -> flags.add("--from-cert=" + file);
+                case TlsSecrets.KEY -> flags.add("--from-key=" + file);
+                case "username" -> all.add(variable("METASTORE_FROM_USER", secret, entry, false));
+                case "password" ->
+                        all.add(variable("METASTORE_FROM_PASSWORD", secret, entry, false));
+                default -> {}
+            }
+        }
+        Volume volume = new VolumeBuilder(TlsSecrets.volume(secret)).withName("primary").build();
+        return new BackupAccess(address, options, all, mounts)
+                .with(flags, new Mount(volume, PRIMARY_DIRECTORY));
+    }
+
     private BackupAccess with(List<String> flags, Mount mount) {
         return new BackupAccess(
                 address, joined(flags, options), variables, joined(mounts, List.of(mount)));
@@ -99,8 +129,12 @@ record BackupAccess(
     }
 
     private static EnvVar fromSecret(String secret, String key, boolean optional) {
+        return variable(key, secret, key, optional);
+    }
+
+    private static EnvVar variable(String name, String secret, String key, boolean optional) {
         return new EnvVarBuilder()
-                .withName(key)
+                .withName(name)
                 .withNewValueFrom()
                 .withNewSecretKeyRef(key, secret, optional ? Boolean.TRUE : null)
                 .endValueFrom()

@@ -58,6 +58,8 @@ public final class MemberPods {
         Map<String, String> annotations = new TreeMap<>(template.getMetadata().getAnnotations());
         annotations.put(Names.TEMPLATE_ANNOTATION, templateId(template));
         template.getMetadata().setAnnotations(annotations);
+        MemberProperties.addProperties(cluster.getSpec(), template);
+        Standbys.addToken(cluster, template);
         return template;
     }
 
@@ -78,33 +80,36 @@ public final class MemberPods {
         Map<String, String> labels = new TreeMap<>(orEmpty(pod.labels()));
         labels.putAll(names.labels());
         labels.putAll(names.selector());
-        return new PodTemplateSpecBuilder()
-                .withNewMetadata()
-                .withLabels(labels)
-                .withAnnotations(new TreeMap<>(orEmpty(pod.annotations())))
-                .endMetadata()
-                .withNewSpec()
-                .withContainers(MemberContainer.of(cluster, images))
-                .withVolumes(volumes(names))
-                .withSecurityContext(security(pod))
-                .withAutomountServiceAccountToken(false)
-                .withEnableServiceLinks(false)
-                .withTerminationGracePeriodSeconds(
-                        pod.terminationGracePeriodSeconds() == null
-                                ? Long.valueOf(GRACE_SECONDS)
-                                : pod.terminationGracePeriodSeconds())
-                .withAffinity(pod.affinity() == null ? apart(names) : pod.affinity())
-                .withTopologySpreadConstraints(
-                        pod.topologySpreadConstraints() == null
-                                ? List.of(overZones(names))
-                                : pod.topologySpreadConstraints())
-                .withNodeSelector(pod.nodeSelector())
-                .withTolerations(pod.tolerations())
-                .withPriorityClassName(pod.priorityClassName())
-                .withServiceAccountName(pod.serviceAccountName())
-                .withImagePullSecrets(pod.imagePullSecrets())
-                .endSpec()
-                .build();
+        PodTemplateSpec template =
+                new PodTemplateSpecBuilder()
+                        .withNewMetadata()
+                        .withLabels(labels)
+                        .withAnnotations(new TreeMap<>(orEmpty(pod.annotations())))
+                        .endMetadata()
+                        .withNewSpec()
+                        .withContainers(MemberContainer.of(cluster, images))
+                        .withVolumes(volumes(names))
+                        .withSecurityContext(security(pod))
+                        .withAutomountServiceAccountToken(false)
+                        .withEnableServiceLinks(false)
+                        .withTerminationGracePeriodSeconds(
+                                pod.terminationGracePeriodSeconds() == null
+                                        ? Long.valueOf(GRACE_SECONDS)
+                                        : pod.terminationGracePeriodSeconds())
+                        .withAffinity(pod.affinity() == null ? apart(names) : pod.affinity())
+                        .withTopologySpreadConstraints(
+                                pod.topologySpreadConstraints() == null
+                                        ? List.of(overZones(names))
+                                        : pod.topologySpreadConstraints())
+                        .withNodeSelector(pod.nodeSelector())
+                        .withTolerations(pod.tolerations())
+                        .withPriorityClassName(pod.priorityClassName())
+                        .withServiceAccountName(pod.serviceAccountName())
+                        .withImagePullSecrets(pod.imagePullSecrets())
+                        .endSpec()
+                        .build();
+        MemberProperties.addChosen(cluster.getSpec(), template);
+        return template;
     }
 
     private static List<Volume> volumes(Names names) {

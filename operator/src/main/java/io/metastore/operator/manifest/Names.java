@@ -106,6 +106,20 @@ public record Names(String namespace, String cluster, boolean tls) {
         return cluster + "-backup-agent";
     }
 
+    /** The deployment and the service that keep a standby equal to its primary. */
+    public String follower() {
+        return cluster + "-follower";
+    }
+
+    public String promotionJob() {
+        return cluster + "-promote";
+    }
+
+    /** The job that undoes an unfinished switch. */
+    public String abortJob() {
+        return cluster + "-abort";
+    }
+
     public String joinList() {
         return cluster + "-join";
     }

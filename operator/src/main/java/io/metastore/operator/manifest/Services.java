@@ -54,6 +54,11 @@ public final class Services {
         return metrics(cluster, Names.of(cluster).backupAgent(), BackupAgents.selector(cluster));
     }
 
+    /** The address of the follower of a standby, for collecting metrics. */
+    public static Service follower(MetaStoreCluster cluster) {
+        return metrics(cluster, Names.of(cluster).follower(), Standbys.selector(cluster));
+    }
+
     private static Service metrics(
             MetaStoreCluster cluster, String name, Map<String, String> pods) {
         Service service =

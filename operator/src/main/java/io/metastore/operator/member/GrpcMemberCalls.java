@@ -6,6 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.FinishUpgradeRequest;
+import io.metastore.api.admin.StandbyStatusRequest;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.AuthGrpc;
@@ -22,8 +23,12 @@ import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.operator.api.AuthSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Opens a new connection for each call, so that calls never reach a pod that no longer exists.
@@ -41,6 +46,8 @@ public final class GrpcMemberCalls implements MemberCalls {
     /** Only the text tells this rejection from a connection that has failed. */
     private static final String RECOVERING = "waits for a majority";
 
+    private static final Pattern CORRUPT = Pattern.compile("(?:memberID:(\\d+) )?alarm:CORRUPT");
+
     @Override
     public MemberResponse report(MemberAddress address) {
         try {
@@ -57,6 +64,7 @@ public final class GrpcMemberCalls implements MemberCalls {
                 MaintenanceGrpc.newBlockingStub(channel)
                         .withDeadlineAfter(QUESTION_MILLIS_MAX, TimeUnit.MILLISECONDS)
                         .status(StatusRequest.getDefaultInstance());
+        Optional<VersionResponse> version = version(channel);
         return new MemberReport(
                 status.getHeader().getClusterId(),
                 status.getHeader().getMemberId(),
@@ -65,21 +73,62 @@ public final class GrpcMemberCalls implements MemberCalls {
                 status.getRaftAppliedIndex(),
                 status.getDbSize(),
                 status.getVersion(),
-                levels(channel));
+                version.map(
+                        told ->
+                                new MemberLevels(
+                                        told.getLevel(), told.getProgram().getHighestLevel())),
+                duties(status, version.orElse(VersionResponse.getDefaultInstance())));
     }
 
-    private static Optional<MemberLevels> levels(ManagedChannel channel) {
+    private static Optional<VersionResponse> version(ManagedChannel channel) {
         try {
-            VersionResponse version =
-                    admin(channel, QUESTION_MILLIS_MAX)
-                            .version(VersionRequest.getDefaultInstance());
             return Optional.of(
-                    new MemberLevels(version.getLevel(), version.getProgram().getHighestLevel()));
+                    admin(channel, QUESTION_MILLIS_MAX)
+                            .version(VersionRequest.getDefaultInstance()));
         } catch (StatusRuntimeException e) {
             // Programs of level 0 do not have this service.
-            return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
-                    ? Optional.of(new MemberLevels(0, 0))
+            return isUnknown(e)
+                    ? Optional.of(VersionResponse.getDefaultInstance())
                     : Optional.empty();
+        }
+    }
+
+    private static boolean isUnknown(StatusRuntimeException e) {
+        return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
+    }
+
+    private static MemberDuties duties(StatusResponse status, VersionResponse version) {
+        Set<Long> corrupt =
+                status.getErrorsList().stream()
+                        .map(CORRUPT::matcher)
+                        .filter(Matcher::matches)
+                        .map(
+                                alarm ->
+                                        alarm.group(1) == null
+                                                ? 0
+                                                : Long.parseUnsignedLong(alarm.group(1)))
+                        .collect(Collectors.toSet());
+        return new MemberDuties(
+                corrupt,
+                version.getCanRepair(),
+                version.getRepairObstacle(),
+                version.hasLeaderPriority());
+    }
+
+    @Override
+    public Optional<ModeReport> mode(MemberAddress address) {
+        try {
+            return Optional.of(
+                    ModeReport.of(
+                            at(
+                                    address,
+                                    channel ->
+                                            admin(channel, QUESTION_MILLIS_MAX)
+                                                    .standbyStatus(
+                                                            StandbyStatusRequest
+                                                                    .getDefaultInstance()))));
+        } catch (StatusRuntimeException e) {
+            return isUnknown(e) ? Optional.of(ModeReport.UNSUPPORTED) : Optional.empty();
         }
     }
 

@@ -9,6 +9,9 @@ public interface MemberCalls {
     /** Asks a member for its status. */
     MemberResponse report(MemberAddress address);
 
+    /** The mode of the cluster; empty if the member does not respond. */
+    Optional<ModeReport> mode(MemberAddress address);
+
     /** The linearizable member list; empty if the member cannot read it. */
     Optional<List<MemberEntry>> members(MemberAddress address);
 

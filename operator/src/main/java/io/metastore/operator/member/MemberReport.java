@@ -16,4 +16,5 @@ public record MemberReport(
         long appliedIndex,
         long stateBytes,
         String version,
-        Optional<MemberLevels> levels) {}
+        Optional<MemberLevels> levels,
+        MemberDuties duties) {}

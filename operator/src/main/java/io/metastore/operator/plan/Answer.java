@@ -1,8 +1,15 @@
 package io.metastore.operator.plan;
 
+import java.util.Set;
+
 /**
  * The status that the member in a pod has reported.
  *
  * @param leaderId ID of the leader; 0 if there is none
+ * @param corrupt IDs of the members that the alarm CORRUPT names; 0 for an alarm that names none
  */
-public record Answer(long memberId, long leaderId, long appliedIndex) {}
+public record Answer(long memberId, long leaderId, long appliedIndex, Set<Long> corrupt) {
+    public Answer(long memberId, long leaderId, long appliedIndex) {
+        this(memberId, leaderId, appliedIndex, Set.of());
+    }
+}

@@ -27,6 +27,7 @@ public sealed interface Decision {
         QuorumLost,
         Electing,
         MemberDown,
+        Corrupt,
         Joining,
         CatchingUp,
         Restarting,

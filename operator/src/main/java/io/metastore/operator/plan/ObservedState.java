@@ -3,6 +3,7 @@ package io.metastore.operator.plan;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
@@ -79,6 +80,11 @@ public record ObservedState(
     /** Whether the member responds and knows a leader. */
     public boolean isHealthy(Member member) {
         return answer(member).filter(answer -> answer.leaderId() != 0).isPresent();
+    }
+
+    /** The IDs that the alarm CORRUPT names according to the leader, or 0 if it names none. */
+    public Set<Long> corrupt() {
+        return leader().flatMap(this::answer).map(Answer::corrupt).orElse(Set.of());
     }
 
     /** The member that reports itself as leader. */

@@ -29,6 +29,7 @@ public final class Planner {
                     MetadataSync::volumeMark,
                     MetadataSync::missingPods,
                     Repair::lostVolume,
+                    Repair::alarm,
                     Shrink::surplusMember,
                     Shrink::surplusPod,
                     Shrink::surplusVolume,

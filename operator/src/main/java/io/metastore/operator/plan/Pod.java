@@ -21,6 +21,12 @@ public record Pod(
         boolean recovering,
         Optional<Answer> answer) {
 
+    /** The same pod, whose template counts as another one. */
+    public Pod withTemplate(String other) {
+        return new Pod(
+                ordinal, uid, other, ready, terminating, outdated, failed, recovering, answer);
+    }
+
     /** Whether the pod serves nobody: it is not ready and tells the operator no status. */
     boolean isDown() {
         return !ready && answer.isEmpty();

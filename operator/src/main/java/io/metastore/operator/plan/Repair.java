@@ -5,8 +5,9 @@ import io.metastore.operator.plan.Decision.Blocked;
 import io.metastore.operator.plan.Decision.Reason;
 import io.metastore.operator.plan.Decision.Wait;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** Rules for members that are down. */
+/** Rules for members that are down or have wrong data. */
 final class Repair {
     private Repair() {}
 
@@ -33,18 +34,53 @@ final class Repair {
     }
 
     /**
-     * A member that waits for a majority has started with data, whatever its volume's mark says.
+     * A member that waits for a majority has started with data, whatever its volume's mark says. A
+     * member that has repaired itself starts with a new ID on a volume with the mark of the old
+     * one, so another mark counts only if the pod keeps crashing.
      */
     private static boolean hasLostVolume(ObservedState state, Member member) {
         boolean down =
                 state.pod(member.ordinal())
                         .filter(pod -> !pod.terminating() && pod.isDown() && !pod.recovering())
                         .isPresent();
+        boolean crashes = state.pod(member.ordinal()).filter(Pod::failed).isPresent();
         boolean another =
                 state.volume(member.ordinal())
                         .filter(v -> !v.terminating() && !MetadataSync.isHeldBy(v, member))
+                        .filter(v -> v.memberId().isEmpty() || crashes)
                         .isPresent();
         return member.started() && down && another;
+    }
+
+    /**
+     * The members replace one whose data differs, if they are sure of the majority. Until the alarm
+     * has ended, a restart, a removal or a new copy could change which data that majority has.
+     */
+    static Optional<Decision> alarm(ObservedState state) {
+        if (state.corrupt().isEmpty()) {
+            return Optional.empty();
+        }
+        String named =
+                state.memberList().stream()
+                        .filter(member -> state.corrupt().contains(member.id()))
+                        .map(
+                                member ->
+                                        "member %x%s"
+                                                .formatted(
+                                                        member.id(),
+                                                        member.ordinal() == Member.FOREIGN
+                                                                ? ""
+                                                                : " in pod " + member.ordinal()))
+                        .collect(Collectors.joining(" and "));
+        return Optional.of(
+                new Wait(
+                        Reason.Corrupt,
+                        "the alarm CORRUPT blocks writes: "
+                                + (named.isEmpty()
+                                        ? "no majority has the same data. Decide which data is right, remove the other members, and run metastore alarm disarm"
+                                        : "the data of "
+                                                + named
+                                                + " differs. The condition AutoRepair says whether the members repair that")));
     }
 
     /** A pod that is not serving can be restarted with a new template at any time. */

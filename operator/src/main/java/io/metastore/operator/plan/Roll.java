@@ -61,7 +61,7 @@ final class Roll {
                 state.voters().stream()
                         .filter(voter -> !voter.equals(member) && voter.ordinal() != Member.FOREIGN)
                         .max(Comparator.comparingInt(Member::ordinal));
-        if (state.isLeader(member) && heir.isPresent()) {
+        if (state.isLeader(member) && heir.isPresent() && !state.desired().placesLeader()) {
             return new Act(
                     new Step.MoveLeader(member, heir.get()),
                     "move the leadership from member %x, which will restart, to %x"

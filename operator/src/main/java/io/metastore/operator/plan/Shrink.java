@@ -36,7 +36,7 @@ final class Shrink {
                         .filter(other -> other.ordinal() < state.desired().replicas())
                         .filter(state::isInStep)
                         .findFirst();
-        if (state.isLeader(member) && heir.isPresent()) {
+        if (state.isLeader(member) && heir.isPresent() && !state.desired().placesLeader()) {
             return new Act(
                     new Step.MoveLeader(member, heir.get()),
                     "move the leadership from member %x, which will be removed, to %x"

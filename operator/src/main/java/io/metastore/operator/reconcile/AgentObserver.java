@@ -19,9 +19,11 @@ import java.net.URISyntaxException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Asks the agent of a continuous backup what can be restored, so that the operator needs neither
@@ -101,18 +103,9 @@ final class AgentObserver {
                 || (last.getStatus().equals("Unknown") && clock.instant().isAfter(due));
     }
 
-    /** An evicted pod remains beside its successor, and an outdated one until it has stopped. */
+    /** An outdated pod remains until it has stopped. */
     private Optional<Pod> pod(MetaStoreCluster cluster, String location) {
-        return client
-                .pods()
-                .inNamespace(cluster.getMetadata().getNamespace())
-                .withLabels(BackupAgents.selector(cluster))
-                .list()
-                .getItems()
-                .stream()
-                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
-                .filter(pod -> !"Failed".equals(pod.getStatus().getPhase()))
-                .filter(pod -> !"Succeeded".equals(pod.getStatus().getPhase()))
+        return pods(client, cluster, BackupAgents.selector(cluster))
                 .filter(
                         pod ->
                                 location.equals(
@@ -120,6 +113,21 @@ final class AgentObserver {
                                                 .getAnnotations()
                                                 .get(BackupAgents.LOCATION_ANNOTATION)))
                 .findFirst();
+    }
+
+    /** The pods of a deployment, without those that were evicted and remain beside the next. */
+    static Stream<Pod> pods(
+            KubernetesClient client, MetaStoreCluster cluster, Map<String, String> labels) {
+        return client
+                .pods()
+                .inNamespace(cluster.getMetadata().getNamespace())
+                .withLabels(labels)
+                .list()
+                .getItems()
+                .stream()
+                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                .filter(pod -> !"Failed".equals(pod.getStatus().getPhase()))
+                .filter(pod -> !"Succeeded".equals(pod.getStatus().getPhase()));
     }
 
     /** The body of a successful response. */

@@ -72,9 +72,11 @@ public class BackupScheduler {
      * What can be restored.
      *
      * @param present all backups of the cluster
+     * @param primary whether the cluster can have a continuous backup
      */
-    BackupState state(MetaStoreCluster cluster, List<MetaStoreBackup> present) {
-        return new BackupState(newest(present), agents.observe(cluster));
+    BackupState state(MetaStoreCluster cluster, List<MetaStoreBackup> present, boolean primary) {
+        return new BackupState(
+                newest(present), primary ? agents.observe(cluster) : Optional.empty());
     }
 
     /** The latest complete backup. */

@@ -19,6 +19,7 @@ import io.metastore.operator.member.MemberReport;
 import io.metastore.operator.member.MemberResponse;
 import io.metastore.operator.plan.DesiredState;
 import io.metastore.operator.plan.Fleet;
+import io.metastore.operator.plan.ImageVerdict;
 import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.plan.Restore;
@@ -142,6 +143,9 @@ public class ClusterObserver {
 
     private ObservedState state(
             MetaStoreCluster cluster, Seen seen, String template, Upgrade upgrade) {
+        boolean repairs =
+                seen.reports().values().stream().anyMatch(report -> report.duties().canRepair())
+                        && upgrade.image().stage() == ImageVerdict.Stage.Accepted;
         Names names = Names.of(cluster);
         Map<Integer, Pod> pods = seen.pods();
         Optional<ConfigMap> joinList =
@@ -158,17 +162,21 @@ public class ClusterObserver {
                 desired(cluster, template),
                 restore(cluster, names),
                 upgrade,
-                seen.set().map(ClusterObserver::fleet),
+                seen.set().map(set -> fleet(set, repairs)),
                 joinList.map(Observations::joinList),
                 pods.entrySet().stream()
                         .map(
                                 pod ->
                                         Observations.pod(
-                                                pod.getKey(),
-                                                pod.getValue(),
-                                                joinList,
-                                                Optional.ofNullable(
-                                                        seen.responses().get(pod.getKey()))))
+                                                        pod.getKey(),
+                                                        pod.getValue(),
+                                                        joinList,
+                                                        Optional.ofNullable(
+                                                                seen.responses().get(pod.getKey())))
+                                                .withTemplate(
+                                                        Repairs.template(
+                                                                pod.getValue().getMetadata(),
+                                                                repairs)))
                         .toList(),
                 volumes(names).entrySet().stream()
                         .map(
@@ -191,7 +199,8 @@ public class ClusterObserver {
                 template,
                 spec.isPaused(),
                 spec.rollsOneByOne(),
-                spec.storageOrDefault().deletesWhenScaled());
+                spec.storageOrDefault().deletesWhenScaled(),
+                !spec.leaderZonesOrEmpty().isEmpty());
     }
 
     private Restore restore(MetaStoreCluster cluster, Names names) {
@@ -230,11 +239,11 @@ public class ClusterObserver {
                 .filter(set -> set.getMetadata().getDeletionTimestamp() == null);
     }
 
-    private static Fleet fleet(StatefulSet set) {
+    private static Fleet fleet(StatefulSet set, boolean repairs) {
 
         return new Fleet(
                 set.getSpec().getReplicas(),
-                Observations.template(set.getSpec().getTemplate().getMetadata()));
+                Repairs.template(set.getSpec().getTemplate().getMetadata(), repairs));
     }
 
     private Map<Integer, Pod> pods(Names names) {

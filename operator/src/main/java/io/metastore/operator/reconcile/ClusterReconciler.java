@@ -22,6 +22,7 @@ import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.Mode;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberCallException;
 import io.metastore.operator.plan.Decision;
@@ -31,6 +32,9 @@ import io.metastore.operator.reconcile.dependent.BackupAgentService;
 import io.metastore.operator.reconcile.dependent.BackupAgentWanted;
 import io.metastore.operator.reconcile.dependent.ClientService;
 import io.metastore.operator.reconcile.dependent.DisruptionBudget;
+import io.metastore.operator.reconcile.dependent.Follower;
+import io.metastore.operator.reconcile.dependent.FollowerService;
+import io.metastore.operator.reconcile.dependent.FollowerWanted;
 import io.metastore.operator.reconcile.dependent.MetricsMonitor;
 import io.metastore.operator.reconcile.dependent.MetricsService;
 import io.metastore.operator.reconcile.dependent.MonitoringInstalled;
@@ -41,6 +45,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Reconciles a cluster: observes it, plans and takes at most one step, and updates the status. */
 @Workflow(
@@ -55,6 +60,8 @@ import java.util.Set;
             @Dependent(
                     type = BackupAgentService.class,
                     reconcilePrecondition = BackupAgentWanted.class),
+            @Dependent(type = Follower.class, reconcilePrecondition = FollowerWanted.class),
+            @Dependent(type = FollowerService.class, reconcilePrecondition = FollowerWanted.class),
             @Dependent(type = MetricsMonitor.class, activationCondition = MonitoringInstalled.class)
         })
 @ControllerConfiguration(name = ClusterReconciler.NAME)
@@ -76,6 +83,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
     private final ClusterObserver observer;
     private final StepTaker stepTaker;
     private final BackupScheduler backupScheduler;
+    private final SiteKeeper sites;
     private final Reporter reporter;
 
     ClusterReconciler(
@@ -83,7 +91,9 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
             ClusterObserver observer,
             StepTaker stepTaker,
             BackupScheduler backupScheduler,
+            SiteKeeper sites,
             Reporter reporter) {
+        this.sites = sites;
         this.security = security;
         this.observer = observer;
         this.stepTaker = stepTaker;
@@ -148,14 +158,19 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         }
         Optional<String> certificates = security.keepCertificates(cluster);
         Observation observation = observer.observe(cluster);
+        SiteState site = sites.keep(cluster, observation);
         Outcome outcome =
                 act(Planner.next(observation.state()), cluster, observation)
                         .and(stepTaker.checkImage(cluster, observation))
                         .and(volumes)
                         .and(certificates)
-                        .and(security.keepUsers(cluster, observation));
+                        // The users of a standby are those of its primary.
+                        .and(
+                                site.standby().isPresent()
+                                        ? Optional.empty()
+                                        : security.keepUsers(cluster, observation));
         List<MetaStoreBackup> backups = backupScheduler.of(cluster);
-        if (observation.entries().isPresent() && !cluster.getSpec().isPaused()) {
+        if (observation.entries().isPresent() && !cluster.getSpec().isPaused() && site.hasData()) {
             backupScheduler.keep(cluster, backups);
         }
         ClusterStatus status =
@@ -163,9 +178,13 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
                         cluster,
                         observation,
                         outcome,
-                        backupScheduler.state(cluster, backups),
-                        security.separation(cluster));
-        return answer(cluster, status).rescheduleAfter(pause(outcome));
+                        new Surroundings(
+                                backupScheduler.state(cluster, backups, site.isPrimary()),
+                                security.separation(cluster),
+                                site));
+        // The follower and the backup agent depend on the mode in the status.
+        boolean urgent = site.isSwitching() || mode(status) != mode(cluster.getStatus());
+        return answer(cluster, status).rescheduleAfter(pause(outcome, urgent));
     }
 
     private Outcome act(Decision decision, MetaStoreCluster cluster, Observation observation) {
@@ -188,13 +207,17 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         return UpdateControl.patchStatus(StatusPatch.of(new MetaStoreCluster(), cluster, status));
     }
 
-    private static Duration pause(Outcome outcome) {
+    private static @Nullable Mode mode(@Nullable ClusterStatus status) {
+        return status == null || status.standby() == null ? null : status.standby().mode();
+    }
+
+    private static Duration pause(Outcome outcome, boolean urgent) {
         if (outcome.failure().isPresent()) {
             return AFTER_FAILURE;
         }
         if (outcome.decision() instanceof Decision.Act) {
             return AFTER_STEP;
         }
-        return outcome.progresses() ? WHILE_WAITING : WHILE_SETTLED;
+        return outcome.progresses() || urgent ? WHILE_WAITING : WHILE_SETTLED;
     }
 }

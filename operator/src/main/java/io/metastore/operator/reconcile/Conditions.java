@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
 import io.metastore.operator.api.UpgradeFinish;
 import io.metastore.operator.manifest.OwnClients;
+import io.metastore.operator.plan.Decision;
 import io.metastore.operator.plan.ImageVerdict;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
@@ -27,14 +28,16 @@ final class Conditions {
         this.generation = generation;
     }
 
-    List<Condition> of(Outcome outcome, boolean available) {
+    List<Condition> of(Outcome outcome, boolean quorum) {
+        boolean corrupt = outcome.reason().equals(Decision.Reason.Corrupt.name());
+        boolean available = quorum && !corrupt;
         String fine =
                 outcome.isSettled() ? outcome.text() : "a majority of the members is available";
         return List.of(
                 condition(
                         AVAILABLE,
                         available,
-                        available ? "QuorumServes" : "NoQuorum",
+                        available ? "QuorumServes" : corrupt ? outcome.reason() : "NoQuorum",
                         available ? fine : outcome.text()),
                 condition(PROGRESSING, outcome.progresses(), outcome.reason(), outcome.text()),
                 condition(
@@ -57,6 +60,10 @@ final class Conditions {
                     case Rejected -> "False";
                 };
         return condition(ImageChoice.CONDITION, status, image.stage().name(), image.text());
+    }
+
+    Condition of(Finding finding) {
+        return condition(finding.type(), finding.status(), finding.reason(), finding.message());
     }
 
     Condition of(Separation separation) {

@@ -3,8 +3,11 @@ package io.metastore.operator.reconcile;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.Mode;
+import io.metastore.operator.api.StandbyStatus;
 import io.metastore.operator.plan.Decision;
 import io.metastore.operator.plan.ImageVerdict;
+import io.metastore.operator.plan.Step;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
@@ -23,15 +26,58 @@ public class Journal {
 
     void record(MetaStoreCluster cluster, Outcome outcome) {
         boolean failed = outcome.failure().isPresent();
-        if (outcome.decision() instanceof Decision.Act) {
+        if (outcome.decision() instanceof Decision.Act act) {
             String result = failed ? "failed" : "taken";
             metrics.counter("metastore.operator.steps", "step", outcome.reason(), "result", result)
                     .increment();
             if (!failed || !isSaid(cluster, outcome)) {
                 events.tell(cluster, outcome.reason(), outcome.text(), failed);
             }
+            if (!failed) {
+                recordRepair(cluster, act.step());
+            }
         } else if (outcome.isDegraded() && isNew(cluster, outcome)) {
             events.tell(cluster, outcome.reason(), outcome.text(), true);
+        }
+    }
+
+    /** A member with another ID than its volume has replaced itself, maybe long ago. */
+    private void recordRepair(MetaStoreCluster cluster, Step step) {
+        if (step instanceof Step.MarkVolume mark && mark.volume().memberId().isPresent()) {
+            events.tell(
+                    cluster,
+                    "MemberRepaired",
+                    ("member %x has replaced member %x in pod %d. The damaged data is in data/member/corrupt-*"
+                                    + " on its volume; find the cause, and then delete it")
+                            .formatted(
+                                    mark.memberId(),
+                                    mark.volume().memberId().getAsLong(),
+                                    mark.volume().ordinal()),
+                    true);
+        }
+    }
+
+    /** Reports each change of the mode. */
+    void record(MetaStoreCluster cluster, StandbyStatus standby) {
+        Optional<Mode> before =
+                Optional.ofNullable(cluster.getStatus())
+                        .map(ClusterStatus::standby)
+                        .map(StandbyStatus::mode);
+        if (standby.mode() != null && standby.mode() != before.orElse(null)) {
+            events.tell(
+                    cluster, "ModeChanged", "the mode of the cluster is " + standby.mode(), false);
+        }
+    }
+
+    /** Reports a warning once for each reason. */
+    void record(MetaStoreCluster cluster, Finding finding) {
+        boolean said =
+                Optional.ofNullable(cluster.getStatus())
+                        .flatMap(before -> Conditions.find(before.conditions(), finding.type()))
+                        .filter(condition -> finding.reason().equals(condition.getReason()))
+                        .isPresent();
+        if (finding.warning() && !said) {
+            events.tell(cluster, finding.reason(), finding.message(), true);
         }
     }
 

@@ -32,6 +32,13 @@ record Observation(
         return reports.keySet().stream().findFirst().map(addresses::get);
     }
 
+    /** The report of the member that says that it leads. */
+    Optional<MemberReport> leader() {
+        return reports.values().stream()
+                .filter(report -> report.memberId() == report.leaderId())
+                .findFirst();
+    }
+
     /** The address for membership changes. The leader can execute all of them. */
     MemberAddress leaderAddress() {
         return reports.entrySet().stream()

@@ -61,7 +61,13 @@ final class Observations {
                 hasFailed(pod),
                 response.filter(MemberResponse::recovering).isPresent(),
                 response.flatMap(MemberResponse::report)
-                        .map(r -> new Answer(r.memberId(), r.leaderId(), r.appliedIndex())));
+                        .map(
+                                r ->
+                                        new Answer(
+                                                r.memberId(),
+                                                r.leaderId(),
+                                                r.appliedIndex(),
+                                                r.duties().corrupt())));
     }
 
     /** The digest in a pod or in a template for pods. */

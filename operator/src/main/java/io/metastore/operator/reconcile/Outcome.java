@@ -49,7 +49,7 @@ record Outcome(Decision decision, Optional<String> failure) {
     boolean isDegraded() {
         if (decision instanceof Decision.Wait wait) {
             return switch (wait.reason()) {
-                case QuorumLost, MemberDown, QuorumAtRisk -> true;
+                case QuorumLost, MemberDown, Corrupt, QuorumAtRisk -> true;
                 default -> false;
             };
         }

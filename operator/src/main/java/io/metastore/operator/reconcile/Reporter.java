@@ -3,7 +3,6 @@ package io.metastore.operator.reconcile;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.util.Optional;
 
 /** Reports the result of a reconciliation as events, gauges and the new status. */
 @ApplicationScoped
@@ -22,12 +21,13 @@ public class Reporter {
             MetaStoreCluster cluster,
             Observation observation,
             Outcome outcome,
-            BackupState backups,
-            Optional<Separation> separation) {
+            Surroundings around) {
         journal.record(cluster, outcome);
         journal.record(cluster, observation.image().verdict());
-        backups.continuous().ifPresent(backup -> journal.record(cluster, backup));
-        ClusterStatus status = statuses.status(cluster, observation, outcome, backups, separation);
+        around.site().findings().forEach(finding -> journal.record(cluster, finding));
+        around.site().standby().ifPresent(standby -> journal.record(cluster, standby));
+        around.backups().continuous().ifPresent(backup -> journal.record(cluster, backup));
+        ClusterStatus status = statuses.status(cluster, observation, outcome, around);
         gauges.show(cluster, status);
         return status;
     }

@@ -31,8 +31,8 @@ public class StatusFactory {
             MetaStoreCluster cluster,
             Observation observation,
             Outcome outcome,
-            BackupState backups,
-            Optional<Separation> separation) {
+            Surroundings around) {
+        BackupState backups = around.backups();
         @Nullable ClusterStatus before = cluster.getStatus();
         Long generation = cluster.getMetadata().getGeneration();
         Conditions conditions =
@@ -41,11 +41,12 @@ public class StatusFactory {
         Optional<Levels> levels = observation.levels();
         List<Condition> all =
                 new ArrayList<>(conditions.of(outcome, observation.entries().isPresent()));
-        separation.map(conditions::of).ifPresent(all::add);
+        around.separation().map(conditions::of).ifPresent(all::add);
         all.add(conditions.of(observation.image().verdict()));
         levels.ifPresent(
                 known -> all.add(conditions.of(known, cluster.getSpec().finishOrDefault())));
         backups.continuous().map(conditions::of).ifPresent(all::add);
+        around.site().findings().stream().map(conditions::of).forEach(all::add);
         return new ClusterStatus(
                 generation,
                 observation.state().pods().size(),
@@ -68,6 +69,7 @@ public class StatusFactory {
                 outcome.text(),
                 backups.last().orElse(null),
                 backups.continuous().map(BackupState.Continuous::status).orElse(null),
+                around.site().standby().orElse(null),
                 members.isEmpty() && before != null ? silent(before) : members,
                 all);
     }

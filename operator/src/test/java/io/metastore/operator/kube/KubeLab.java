@@ -95,7 +95,7 @@ final class KubeLab implements AutoCloseable {
     }
 
     void create(String yaml) {
-        admin.resource(yaml).create();
+        admin.resource(yaml).inNamespace(NAMESPACE).create();
     }
 
     String applyOverlay(String overlay, String... flags) throws IOException, InterruptedException {

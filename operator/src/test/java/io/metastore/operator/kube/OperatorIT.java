@@ -19,6 +19,7 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.cert.Certificate;
 import java.time.Clock;
 import java.time.Instant;
@@ -444,7 +445,9 @@ final class OperatorIT {
     @Test
     @Order(14)
     void a_cluster_with_tls_and_users_serves_those_who_may() throws Exception {
-        lab.kubectl("apply", "--server-side", "-f", "../deploy/kustomize/samples/secure.yaml");
+        lab.create(
+                Files.readString(Path.of("../deploy/kustomize/samples/secure.yaml"))
+                        + "  leaderZones: [zone-2]\n");
 
         lab.await("three members", () -> lab.isSettled(SECURE, 3));
         lab.await("a write by the shop", () -> write("shop", "orders/1") == Status.Code.OK);
@@ -489,9 +492,36 @@ final class OperatorIT {
                 .contains("set either key or prefix");
     }
 
-    /** The agent starts while the next test runs. */
+    /** The standby starts while the next tests run. */
     @Test
     @Order(16)
+    void a_standby_and_zones_need_valid_settings() throws Exception {
+        assertThat(patchSecure("{standby: {from: primary}, leaderZones: ['']}"))
+                .contains(
+                        "from must be URLs with a port", "leaderZones must be values of the label");
+        assertThat(patchSecure("{standby: {from: 'http://[::1]:2379', backup: {directory: a}}}"))
+                .contains("set either claimName or s3")
+                .doesNotContain("from must be");
+        assertThatThrownBy(
+                        () ->
+                                lab.create(
+                                        """
+                apiVersion: metastore.io/v1alpha1
+                kind: MetaStoreCluster
+                metadata: {name: plain, namespace: default}
+                spec: {standby: {from: 'https://a:2379', secretName: a}}
+                """))
+                .hasMessageContaining("standby.secretName requires tls");
+        sites().createStandby();
+    }
+
+    private static TwoSites sites() {
+        return new TwoSites(lab, SECURE, "standby");
+    }
+
+    /** The agent starts while the next test runs. */
+    @Test
+    @Order(17)
     void a_continuous_backup_needs_valid_settings() throws Exception {
         assertThat(lab.patch(SECURE, "{\"backup\":{\"claimName\":\"a\"}}"))
                 .contains("set schedule, continuous or both");
@@ -519,7 +549,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(17)
+    @Order(18)
     void certificates_are_renewed_and_users_added_while_the_members_run() throws Exception {
         List<String> pods = KubeLab.uids(lab.members(SECURE));
         try (Writer writer =
@@ -556,7 +586,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(18)
+    @Order(19)
     void a_continuous_backup_runs_when_a_key_is_deleted() throws Exception {
         awaitRestorable(Instant.EPOCH);
         // The agent marks each second, so the next one is the first that is sure to have all keys.
@@ -568,7 +598,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(19)
+    @Order(20)
     void certificates_are_requested_from_cert_manager_and_open_only_their_cluster()
             throws Exception {
         lab.create(
@@ -603,7 +633,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(20)
+    @Order(21)
     void volumes_that_go_with_their_cluster_survive_its_stateful_set() throws Exception {
         String volume = volumeOfCompany();
         assertThat(volume).endsWith("MetaStoreCluster");
@@ -627,7 +657,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(21)
+    @Order(22)
     void a_restore_whose_pod_is_rejected_says_why() throws Exception {
         lab.create(
                 """
@@ -655,7 +685,7 @@ final class OperatorIT {
 
     /** The new cluster starts while the next tests run. */
     @Test
-    @Order(22)
+    @Order(23)
     void a_continuous_backup_advances_until_it_is_removed() throws Exception {
         awaitRestorable(afterDeletion);
         assertThat(KubeLab.condition(lab.status(SECURE), "BackupCurrent").getStatus())
@@ -677,7 +707,54 @@ final class OperatorIT {
         lab.patch(SECURE, "{\"backup\":null}");
         lab.await(
                 "no agent", () -> lab.status(SECURE).backup() == null && agentObjects().isEmpty());
-        lab.kubectl("delete", "msc", SECURE, "--wait=false");
+    }
+
+    @Test
+    @Order(24)
+    void the_leader_moves_to_its_zone() throws Exception {
+        lab.await("the leader", () -> "secure-2".equals(lab.status(SECURE).leader()));
+        assertThat(KubeLab.condition(lab.status(SECURE), "LeaderInZone").getMessage())
+                .isEqualTo("the leader is in zone-2");
+    }
+
+    @Test
+    @Order(25)
+    void a_member_that_has_lost_its_vote_is_repaired_and_its_data_kept() throws Exception {
+        assertThat(KubeLab.condition(lab.status(SECURE), "AutoRepair").getStatus())
+                .isEqualTo("True");
+        String damaged = lab.status(SECURE).members().get(1).id();
+        Path data = lab.volume("data-secure-1").resolve("data/member");
+        try (Stream<Path> files = Files.walk(data)) {
+            Files.delete(files.filter(file -> file.endsWith("vote")).findFirst().orElseThrow());
+        }
+        lab.kubectl("delete", "pod", "secure-1", "--wait=false");
+
+        lab.await(
+                "another member",
+                () ->
+                        lab.isSettled(SECURE, 3)
+                                && !lab.status(SECURE).members().get(1).id().equals(damaged));
+        assertThat(Kv.get(secure.channel(1, "shop"), "orders/1")).isEqualTo(VALUE);
+        assertThat(lab.volume("data-secure-1").resolve("data/member"))
+                .isEqualTo(data)
+                .isDirectoryContaining("glob:**/corrupt-*");
+        assertThat(lab.kubectl("get", "events")).contains("MemberRepaired");
+    }
+
+    @Test
+    @Order(26)
+    void a_standby_takes_over_with_the_keys_of_its_primary() throws Exception {
+        sites().switchOver();
+    }
+
+    @Test
+    @Order(27)
+    void with_all_tests_the_old_primary_takes_over_again_and_the_sites_end() throws Exception {
+        if (FULL) {
+            sites().failBack();
+            sites().loseThePrimary();
+        }
+        lab.kubectl("delete", "msc", SECURE, "standby", "--wait=false", "--ignore-not-found");
     }
 
     private static void awaitRestorable(Instant time) throws InterruptedException {
@@ -702,7 +779,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(23)
+    @Order(28)
     void an_operator_for_one_namespace_begins_a_cluster_of_three_with_a_backup() throws Exception {
         second.kill();
         lab.applyOverlay("one-namespace");
@@ -718,7 +795,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(24)
+    @Order(29)
     void a_cluster_begins_with_a_backup_in_s3() throws Exception {
         lab.create(
                 """
@@ -734,7 +811,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(25)
+    @Order(30)
     void a_continuous_backup_brings_a_deleted_key_back_on_all_members() throws Exception {
         var rewound = new SecureCluster(lab, "rewound");
 
@@ -746,7 +823,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(26)
+    @Order(31)
     void a_cluster_of_the_last_release_is_upgraded_and_then_rejects_that_image() throws Exception {
         assertThat(System.getProperty("e2e.release"))
                 .as("-De2e.release=$(src/test/tools/release.sh)")
@@ -786,7 +863,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(27)
+    @Order(32)
     void the_operator_was_refused_nothing_and_may_nothing_that_it_does_not_do() throws Exception {
         assertThat(lab.rights().refused()).isEmpty();
         assertThat(lab.rights().unused(lab.admin()))

@@ -64,7 +64,10 @@ final class Rights {
     /** Rights of the operator for all namespaces that it never used. */
     Set<String> unused(KubernetesClient admin) {
         Set<String> used = requests.stream().flatMap(Rights::needed).collect(Collectors.toSet());
-        return Stream.of("metastore-operator", "metastore-operator-monitors")
+        return Stream.of(
+                        "metastore-operator",
+                        "metastore-operator-monitors",
+                        "metastore-operator-nodes")
                 .flatMap(
                         role ->
                                 admin

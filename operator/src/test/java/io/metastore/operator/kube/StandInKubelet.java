@@ -38,7 +38,11 @@ import org.jspecify.annotations.Nullable;
  * template; names are found through a hosts file.
  */
 final class StandInKubelet implements AutoCloseable {
-    private static final String NODE = "stand-in";
+    private static final String NODE = "stand-in-";
+
+    /** Each has one node. The last character of its name decides where a pod runs. */
+    private static final int ZONES = 3;
+
     private static final long ROUND_MILLIS = 250;
 
     private final KubernetesClient client;
@@ -73,8 +77,16 @@ final class StandInKubelet implements AutoCloseable {
     }
 
     void start() {
-        client.resource(new NodeBuilder().withNewMetadata().withName(NODE).endMetadata().build())
-                .create();
+        for (int zone = 0; zone < ZONES; zone++) {
+            client.resource(
+                            new NodeBuilder()
+                                    .withNewMetadata()
+                                    .withName(NODE + zone)
+                                    .addToLabels("topology.kubernetes.io/zone", "zone-" + zone)
+                                    .endMetadata()
+                                    .build())
+                    .create();
+        }
         writeHosts();
         thread.start();
     }
@@ -139,6 +151,7 @@ final class StandInKubelet implements AutoCloseable {
             running = standIn(pod, mounts);
             pods.put(key(pod), running);
         }
+        showAnnotations(pod);
         running.keepRunning(source -> value(pod.getMetadata().getNamespace(), source));
         report(pod, running);
     }
@@ -163,7 +176,7 @@ final class StandInKubelet implements AutoCloseable {
                 .forEach(mount -> paths.put(mount.getName(), mount.getMountPath()));
         Map<String, Path> mounts = new TreeMap<>();
         for (Volume volume : pod.getSpec().getVolumes()) {
-            if (volume.getPersistentVolumeClaim() == null && volume.getSecret() == null) {
+            if (volume.getEmptyDir() != null) {
                 continue;
             }
             Path place = place(pod, volume);
@@ -175,7 +188,36 @@ final class StandInKubelet implements AutoCloseable {
         return mounts;
     }
 
+    /** Writes the files of the downward API, which all stand for annotations. */
+    private void showAnnotations(Pod pod) {
+        for (Volume volume : pod.getSpec().getVolumes()) {
+            if (volume.getDownwardAPI() == null) {
+                continue;
+            }
+            for (var item : volume.getDownwardAPI().getItems()) {
+                String name = item.getFieldRef().getFieldPath().split("'", -1)[1];
+                try {
+                    Path place = Files.createDirectories(annotations(pod));
+                    Path next =
+                            Files.writeString(
+                                    place.resolve("next"),
+                                    pod.getMetadata().getAnnotations().getOrDefault(name, ""));
+                    Files.move(next, place.resolve(item.getPath()), StandardCopyOption.ATOMIC_MOVE);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        }
+    }
+
+    private Path annotations(Pod pod) {
+        return directory.resolve("annotations").resolve(pod.getMetadata().getUid());
+    }
+
     private @Nullable Path place(Pod pod, Volume volume) {
+        if (volume.getDownwardAPI() != null) {
+            return annotations(pod);
+        }
         return volume.getSecret() == null
                 ? place(pod, volume.getPersistentVolumeClaim().getClaimName())
                 : secrets.place(
@@ -246,6 +288,7 @@ final class StandInKubelet implements AutoCloseable {
     }
 
     private void bind(Pod pod) {
+        String name = pod.getMetadata().getName();
         client.raw(
                 "/api/v1/namespaces/%s/pods/%s/binding"
                         .formatted(pod.getMetadata().getNamespace(), pod.getMetadata().getName()),
@@ -256,7 +299,7 @@ final class StandInKubelet implements AutoCloseable {
                         .endMetadata()
                         .withNewTarget()
                         .withKind("Node")
-                        .withName(NODE)
+                        .withName(NODE + Math.floorMod(name.charAt(name.length() - 1) - '0', ZONES))
                         .endTarget()
                         .build());
     }

@@ -127,7 +127,7 @@ final class StandInPod {
         for (EnvVar variable : container.getEnv()) {
             String value = value(variable, values);
             if (value != null) {
-                env.put(variable.getName(), value);
+                env.put(variable.getName(), resolve(value, env));
             }
         }
         List<String> command = new ArrayList<>(program);

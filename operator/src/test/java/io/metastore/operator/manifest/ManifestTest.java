@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +104,21 @@ final class ManifestTest {
               pod: {javaOptions: -Xmx2g -Dhttps.proxyHost=proxy}
             """;
 
+    private static final String STANDBY =
+            """
+            metadata: {name: second, namespace: team, uid: 11111111-2222-3333-4444-555555555555}
+            spec:
+              tls: {}
+              leaderZones: [east, west]
+              standby:
+                from: https://a.example.com:2379,https://b.example.com:2379
+                secretName: primary
+                backup: {s3: {bucket: backups}, directory: first-continuous, keySecret: key}
+                promote: Switch
+            """;
+
+    private static final Set<String> ENTRIES = Set.of("ca.crt", "username", "password", "other");
+
     static Stream<Arguments> manifests() {
         MetaStoreCluster secure = cluster(SECURE);
         List<CertificateProfile> certificates = CertificateProfile.of(secure);
@@ -155,6 +171,11 @@ final class ManifestTest {
                 Arguments.of("backup-agent", BackupAgents.deployment(cluster(CONTINUOUS), IMAGES)),
                 Arguments.of("backup-agent-service", Services.backupAgent(cluster(CONTINUOUS))),
                 Arguments.of("restore-job-to-time", Restores.job(cluster(CONTINUOUS), IMAGES)),
+                Arguments.of("follower", Standbys.follower(cluster(STANDBY), IMAGES, ENTRIES)),
+                Arguments.of("switch-job", Standbys.promotion(cluster(STANDBY), IMAGES, ENTRIES)),
+                Arguments.of(
+                        "stateful-set-standby",
+                        StatefulSets.of(cluster(STANDBY), IMAGES, 3, "10Gi")),
                 Arguments.of("claim", StatefulSets.claim(small, 1, 0xabcL)),
                 Arguments.of("stateful-set-small", StatefulSets.of(small, IMAGES, 1, "10Gi")),
                 Arguments.of("stateful-set-large", StatefulSets.of(large, IMAGES, 5, "50Gi")));
@@ -190,6 +211,49 @@ final class ManifestTest {
         assertThat(MemberPods.templateId(cluster(SMALL), new Images("x", "y")))
                 .as("another image")
                 .isNotEqualTo(before);
+    }
+
+    @Test
+    void members_restart_for_repairs_and_zones_but_not_for_their_order_or_a_standby() {
+        assertThat(digest("autoRepair: true"))
+                .isEqualTo(digest("paused: false"))
+                .isEqualTo(digest("standby: {from: 'http://a:1'}"))
+                .isNotEqualTo(digest("autoRepair: false"))
+                .isNotEqualTo(digest("leaderZones: [a]"));
+        assertThat(digest("leaderZones: [a]")).isEqualTo(digest("leaderZones: [b, a]"));
+    }
+
+    private static String digest(String field) {
+        return MemberPods.templateId(cluster(SMALL.replace("3}", "3, " + field + "}")), IMAGES);
+    }
+
+    @Test
+    void the_options_of_the_user_follow_the_properties_of_the_operator() {
+        String spec =
+                SMALL.replace("3}", "3, pod: {env: [{name: JDK_JAVA_OPTIONS, value: -Da=b}]}}");
+        assertThat(variables(MemberPods.template(cluster(spec), IMAGES)))
+                .endsWith(
+                        "USER_JDK_JAVA_OPTIONS=-Da=b",
+                        "JDK_JAVA_OPTIONS=-Dmetastore.auto-repair=true $(USER_JDK_JAVA_OPTIONS)");
+        assertThat(
+                        variables(
+                                MemberPods.template(
+                                        cluster(SMALL.replace("3}", "3, autoRepair: false}")),
+                                        IMAGES)))
+                .noneMatch(variable -> variable.contains("auto-repair"));
+    }
+
+    @Test
+    void a_forced_promotion_needs_nothing_of_the_primary() {
+        MetaStoreCluster cluster = cluster(STANDBY.replace("Switch", "AcceptDataLoss"));
+        var pod = Standbys.promotion(cluster, IMAGES, ENTRIES).getSpec().getTemplate().getSpec();
+        assertThat(pod.getContainers().get(0).getArgs())
+                .startsWith("standby", "promote")
+                .contains("--accept-data-loss")
+                .noneMatch(flag -> flag.matches("--(from|allow).*"));
+        assertThat(pod.getVolumes())
+                .extracting(volume -> volume.getName())
+                .containsExactly("tmp", "tls");
     }
 
     private static final String PLACED =

@@ -7,6 +7,7 @@ import io.metastore.operator.plan.Decision.Blocked;
 import io.metastore.operator.plan.Decision.Reason;
 import io.metastore.operator.plan.Decision.Settled;
 import io.metastore.operator.plan.Decision.Wait;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -253,5 +254,48 @@ final class PlannerTest {
         Scene scene = Scene.settled(3).withoutQuorum().withReplicas(1);
 
         assertThat(step(scene, Step.SetReplicas.class).replicas()).isEqualTo(3);
+    }
+
+    @Test
+    void a_member_that_has_repaired_itself_keeps_its_volume() {
+        OptionalLong before = OptionalLong.of(7);
+        assertThat(waits(Scene.settled(3).down(1).volumeOf(1, before)))
+                .isEqualTo(Reason.MemberDown);
+        assertThat(step(Scene.settled(3).volumeOf(1, before), Step.MarkVolume.class).memberId())
+                .isEqualTo(Scene.id(1));
+        step(Scene.settled(3).crashing(1).volumeOf(1, before), Step.RemoveMember.class);
+    }
+
+    @Test
+    void no_member_comes_or_goes_while_the_data_differs() {
+        for (Scene scene :
+                List.of(
+                        Scene.settled(3).wantsReplicas(1),
+                        Scene.settled(3).wantsReplicas(5),
+                        Scene.settled(3).wantsTemplate("u"),
+                        Scene.settled(3).learner(1, true))) {
+            assertThat(waits(scene.corrupt(Scene.id(2)))).isEqualTo(Reason.Corrupt);
+            assertThat(scene.next().text()).contains("member 66 in pod 2");
+        }
+        assertThat(Scene.settled(3).corrupt(0).next().text())
+                .contains("no majority", "alarm disarm");
+    }
+
+    @Test
+    void a_member_whose_data_differs_is_replaced_when_the_user_deletes_its_volume() {
+        Scene scene =
+                Scene.settled(3).corrupt(Scene.id(2)).down(2).volumeOf(2, OptionalLong.empty());
+        assertThat(step(scene, Step.RemoveMember.class).member().id()).isEqualTo(Scene.id(2));
+    }
+
+    @Test
+    void a_leader_with_a_priority_chooses_its_successor_itself() {
+        Scene scene =
+                Scene.settled(3)
+                        .wantsTemplate("u")
+                        .pod(1, "u")
+                        .pod(2, "u")
+                        .wants(new DesiredState(3, "u", false, true, true, true));
+        assertThat(step(scene, Step.RestartPod.class).pod().ordinal()).isZero();
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -164,6 +165,40 @@ final class Scene {
 
     Scene pod(int ordinal, String template) {
         return replace(ordinal, pod -> serving(ordinal, template, INDEX));
+    }
+
+    /** The leader reports the alarm CORRUPT for this ID. */
+    Scene corrupt(long memberId) {
+        var answer = new Answer(id(0), id(0), INDEX, Set.of(memberId));
+        return replace(
+                0,
+                pod ->
+                        new Pod(
+                                0,
+                                pod.uid(),
+                                pod.template(),
+                                false,
+                                false,
+                                false,
+                                false,
+                                false,
+                                Optional.of(answer)));
+    }
+
+    Scene crashing(int ordinal) {
+        return replace(
+                ordinal,
+                pod ->
+                        new Pod(
+                                ordinal,
+                                pod.uid(),
+                                pod.template(),
+                                false,
+                                false,
+                                false,
+                                true,
+                                false,
+                                Optional.empty()));
     }
 
     Scene behind(int ordinal) {

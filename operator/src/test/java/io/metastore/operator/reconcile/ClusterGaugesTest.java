@@ -79,6 +79,7 @@ final class ClusterGaugesTest {
                 last,
                 null,
                 null,
+                null,
                 List.of(condition));
     }
 

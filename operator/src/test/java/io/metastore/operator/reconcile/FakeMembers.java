@@ -6,10 +6,12 @@ import io.metastore.operator.api.AuthSpec;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCalls;
+import io.metastore.operator.member.MemberDuties;
 import io.metastore.operator.member.MemberEntry;
 import io.metastore.operator.member.MemberLevels;
 import io.metastore.operator.member.MemberReport;
 import io.metastore.operator.member.MemberResponse;
+import io.metastore.operator.member.ModeReport;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,8 @@ final class FakeMembers implements MemberCalls {
 
     @Nullable AuthSpec secured;
     int level;
+    MemberDuties duties = MemberDuties.NONE;
+    ModeReport mode = ModeReport.UNSUPPORTED;
 
     /** The highest level of the program by the address of its pod. */
     private final Map<String, Integer> programs = new ConcurrentSkipListMap<>();
@@ -92,8 +96,14 @@ final class FakeMembers implements MemberCalls {
                                                 1,
                                                 1,
                                                 "3.7.3",
-                                                levels));
+                                                levels,
+                                                duties));
         return new MemberResponse(report, false);
+    }
+
+    @Override
+    public synchronized Optional<ModeReport> mode(MemberAddress address) {
+        return Optional.of(mode);
     }
 
     @Override

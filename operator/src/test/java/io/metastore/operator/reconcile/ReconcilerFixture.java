@@ -1,5 +1,7 @@
 package io.metastore.operator.reconcile;
 
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -22,6 +24,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -89,6 +92,7 @@ abstract class ReconcilerFixture {
                                 client, new MemberConnections(client), reports, images, clock),
                         new StepTaker(new KubernetesSteps(client, images, clock), members),
                         new BackupScheduler(client, clock),
+                        new SiteKeeper(client, members, images),
                         new Reporter(
                                 new Journal(new Events(client, metrics, clock), metrics),
                                 new StatusFactory(clock),
@@ -214,5 +218,15 @@ abstract class ReconcilerFixture {
                                 : method.getReturnType().isInterface()
                                         ? idle(method.getReturnType())
                                         : null);
+    }
+
+    Condition conditionOf(String type) {
+        return Conditions.find(cluster.getStatus().conditions(), type).orElseThrow();
+    }
+
+    List<String> eventReasons() {
+        return client.v1().events().inNamespace("team").list().getItems().stream()
+                .map(Event::getReason)
+                .toList();
     }
 }

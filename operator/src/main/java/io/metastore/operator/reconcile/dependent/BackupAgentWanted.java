@@ -10,7 +10,8 @@ import io.metastore.operator.manifest.BackupAgents;
 
 /**
  * Whether the cluster has an agent. If not, it is removed. The agent waits for the first member,
- * because until then a restore may be reading the files that the agent's retention deletes.
+ * because until then a restore may be reading the files that the agent's retention deletes. A
+ * standby has none, because the agent needs linearizable reads.
  */
 public final class BackupAgentWanted implements Condition<HasMetadata, MetaStoreCluster> {
     @Override
@@ -21,6 +22,7 @@ public final class BackupAgentWanted implements Condition<HasMetadata, MetaStore
         ClusterStatus status = cluster.getStatus();
         return BackupAgents.location(cluster).isPresent()
                 && status != null
-                && status.clusterId() != null;
+                && status.clusterId() != null
+                && status.takesWrites();
     }
 }

@@ -1,0 +1,22 @@
+# For spec.leaderZones: the zone of a member is a label of its node.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: metastore-operator-nodes
+rules:
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: metastore-operator-nodes
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: metastore-operator-nodes
+subjects:
+  - kind: ServiceAccount
+    name: metastore-operator
+    namespace: metastore-operator

@@ -1,0 +1,26 @@
+package io.metastore.operator.reconcile;
+
+/**
+ * A condition without its times.
+ *
+ * @param status True, False or Unknown
+ * @param warning whether the user should act, and gets an event for each new reason
+ */
+record Finding(String type, String status, String reason, String message, boolean warning) {
+    static Finding holds(String type, String reason, String message) {
+        return new Finding(type, "True", reason, message, false);
+    }
+
+    /** It does not hold, and nobody has to act. */
+    static Finding lacks(String type, String reason, String message) {
+        return new Finding(type, "False", reason, message, false);
+    }
+
+    static Finding fails(String type, String reason, String message) {
+        return new Finding(type, "False", reason, message, true);
+    }
+
+    static Finding unknown(String type, String reason, String message) {
+        return new Finding(type, "Unknown", reason, message, false);
+    }
+}

@@ -1,0 +1,199 @@
+---
+apiVersion: "apps/v1"
+kind: "StatefulSet"
+metadata:
+  labels:
+    app.kubernetes.io/instance: "second"
+    app.kubernetes.io/managed-by: "metastore-operator"
+    app.kubernetes.io/name: "metastore"
+  name: "second"
+  namespace: "team"
+  ownerReferences:
+  - apiVersion: "metastore.io/v1alpha1"
+    kind: "MetaStoreCluster"
+    blockOwnerDeletion: true
+    controller: true
+    name: "second"
+    uid: "11111111-2222-3333-4444-555555555555"
+spec:
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: "Retain"
+    whenScaled: "Retain"
+  podManagementPolicy: "Parallel"
+  replicas: 3
+  selector:
+    matchLabels:
+      app.kubernetes.io/component: "member"
+      app.kubernetes.io/instance: "second"
+      app.kubernetes.io/name: "metastore"
+  serviceName: "second-peers"
+  template:
+    metadata:
+      annotations:
+        metastore.io/auto-repair: "true"
+        metastore.io/template: "1dc261812c70024f"
+      labels:
+        app.kubernetes.io/component: "member"
+        app.kubernetes.io/instance: "second"
+        app.kubernetes.io/managed-by: "metastore-operator"
+        app.kubernetes.io/name: "metastore"
+    spec:
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: "member"
+                  app.kubernetes.io/instance: "second"
+                  app.kubernetes.io/name: "metastore"
+              topologyKey: "kubernetes.io/hostname"
+            weight: 100
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - "server"
+        - "--name=$(POD_NAME)"
+        - "--data-dir=/var/lib/metastore/data"
+        - "--storage=memory"
+        - "--listen-client-urls=https://0.0.0.0:2379"
+        - "--advertise-client-urls=https://$(POD_NAME).second-peers.team.svc:2379"
+        - "--listen-peer-urls=https://0.0.0.0:2380"
+        - "--initial-advertise-peer-urls=https://$(POD_NAME).second-peers.team.svc:2380"
+        - "--listen-metrics-urls=http://0.0.0.0:2381"
+        - "--initial-cluster=$(JOIN_MEMBERS)"
+        - "--initial-cluster-state=$(JOIN_STATE)"
+        - "--initial-cluster-token=team/second/11111111-2222-3333-4444-555555555555"
+        - "--cert-file=/etc/metastore/tls/tls.crt"
+        - "--key-file=/etc/metastore/tls/tls.key"
+        - "--trusted-ca-file=/etc/metastore/tls/ca.crt"
+        - "--client-cert-auth"
+        - "--peer-cert-file=/etc/metastore/tls/tls.crt"
+        - "--peer-key-file=/etc/metastore/tls/tls.key"
+        - "--peer-trusted-ca-file=/etc/metastore/tls/ca.crt"
+        - "--peer-client-cert-auth"
+        - "--peer-cert-allowed-hostname=second-0.second-peers.team.svc"
+        env:
+        - name: "POD_NAME"
+          valueFrom:
+            fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.name"
+        - name: "JOIN_MEMBERS"
+          valueFrom:
+            configMapKeyRef:
+              key: "members"
+              name: "second-join"
+              optional: false
+        - name: "JOIN_STATE"
+          valueFrom:
+            configMapKeyRef:
+              key: "state"
+              name: "second-join"
+              optional: false
+        - name: "JDK_JAVA_OPTIONS"
+          value: "-Dmetastore.auto-repair=true -Dmetastore.leader-priority-file=/etc/metastore/leader/priority"
+        image: "example.com/metastore:1.2.3"
+        livenessProbe:
+          failureThreshold: 6
+          httpGet:
+            path: "/livez"
+            port: "metrics"
+            scheme: "HTTP"
+          periodSeconds: 10
+          successThreshold: 1
+          timeoutSeconds: 5
+        name: "metastore"
+        ports:
+        - containerPort: 2379
+          name: "client"
+          protocol: "TCP"
+        - containerPort: 2380
+          name: "peer"
+          protocol: "TCP"
+        - containerPort: 2381
+          name: "metrics"
+          protocol: "TCP"
+        readinessProbe:
+          failureThreshold: 3
+          httpGet:
+            path: "/readyz"
+            port: "metrics"
+            scheme: "HTTP"
+          periodSeconds: 2
+          successThreshold: 1
+          timeoutSeconds: 5
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+          runAsNonRoot: true
+        startupProbe:
+          failureThreshold: 900
+          httpGet:
+            path: "/livez"
+            port: "metrics"
+            scheme: "HTTP"
+          periodSeconds: 2
+          successThreshold: 1
+          timeoutSeconds: 5
+        volumeMounts:
+        - mountPath: "/var/lib/metastore"
+          name: "data"
+        - mountPath: "/tmp"
+          name: "tmp"
+        - mountPath: "/etc/metastore/tls"
+          name: "tls"
+        - mountPath: "/etc/metastore/leader"
+          name: "priority"
+      enableServiceLinks: false
+      securityContext:
+        fsGroup: 10001
+        fsGroupChangePolicy: "OnRootMismatch"
+        runAsGroup: 10001
+        runAsNonRoot: true
+        runAsUser: 10001
+        seccompProfile:
+          type: "RuntimeDefault"
+      terminationGracePeriodSeconds: 30
+      topologySpreadConstraints:
+      - labelSelector:
+          matchLabels:
+            app.kubernetes.io/component: "member"
+            app.kubernetes.io/instance: "second"
+            app.kubernetes.io/name: "metastore"
+        maxSkew: 1
+        topologyKey: "topology.kubernetes.io/zone"
+        whenUnsatisfiable: "ScheduleAnyway"
+      volumes:
+      - emptyDir: {}
+        name: "tmp"
+      - name: "tls"
+        secret:
+          secretName: "second-tls"
+      - downwardAPI:
+          items:
+          - fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['metastore.io/leader-priority']"
+            path: "priority"
+        name: "priority"
+  updateStrategy:
+    type: "OnDelete"
+  volumeClaimTemplates:
+  - apiVersion: "v1"
+    kind: "PersistentVolumeClaim"
+    metadata:
+      labels:
+        app.kubernetes.io/component: "member"
+        app.kubernetes.io/instance: "second"
+        app.kubernetes.io/name: "metastore"
+      name: "data"
+    spec:
+      accessModes:
+      - "ReadWriteOnce"
+      resources:
+        requests:
+          storage: "10Gi"
