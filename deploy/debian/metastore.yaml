@@ -1,4 +1,5 @@
-# Settings of the service "metastore". After a change: systemctl restart metastore
+# Settings of the service "metastore". After a change: systemctl reload metastore
+# The journal then names the settings that need "systemctl restart metastore".
 # All of etcd's settings work here too. "metastore server --help" lists the most important ones.
 
 # The name of this member. It must be unique in the cluster.

@@ -55,6 +55,11 @@ try_package() {
     echo 'auto-compaction-retention: 2h' >>"$settings"
     start_member
     metastore put greeting hello >/dev/null
+    MAINPID=$member sh -c "$(sed -n 's/^ExecReload=//p' /usr/lib/systemd/system/metastore.service)"
+    until grep -q 'reloaded the settings' /tmp/member.log; do
+        kill -0 "$member" 2>/dev/null || fail "the reload ended the member"
+        sleep 0.1
+    done
     stop_member
 
     # An upgrade runs the same scripts as an installation over the same version.

@@ -18,12 +18,16 @@ abstract class Layout extends ExtFormatter {
     private static final String FAILED_REQUESTS =
             "io.quarkus.vertx.http.runtime.QuarkusErrorHandler";
 
-    private final boolean debug;
+    private volatile boolean debug;
 
     /**
      * @param debug whether to log all stack traces, including those of warnings from libraries
      */
     Layout(boolean debug) {
+        this.debug = debug;
+    }
+
+    void setDebug(boolean debug) {
         this.debug = debug;
     }
 

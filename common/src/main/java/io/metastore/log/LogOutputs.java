@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import org.jboss.logmanager.LogContext;
@@ -26,7 +28,9 @@ public final class LogOutputs {
      * Keeps references to the loggers, because the log manager drops the levels of unreferenced
      * ones.
      */
-    private static final List<Logger> CATEGORIES = new ArrayList<>();
+    private static final Set<Logger> CATEGORIES = new HashSet<>();
+
+    private static final List<Layout> LAYOUTS = new ArrayList<>();
 
     private LogOutputs() {}
 
@@ -47,15 +51,20 @@ public final class LogOutputs {
         for (Path file : settings.files()) {
             handlers.add(handler(open(file, settings.rotation()), settings));
         }
-        Levels.of(settings.level()).forEach((name, level) -> category(name).setLevel(level));
-        if (!settings.isDebug()) {
-            category(Levels.CONSENSUS_NODE)
-                    .setFilter(record -> Levels.isError(String.valueOf(record.getMessage())));
-        }
+        setLevel(settings.level());
         // This replaces a handler that would buffer all lines until Quarkus has started.
         LogContext.getLogContext().getLogger("").setHandlers(handlers.toArray(new Handler[0]));
         System.setOut(PrintedLines.as("stdout"));
         System.setErr(PrintedLines.as("stderr"));
+    }
+
+    /** Sets the lowest level to log, by etcd's name for it. */
+    public static synchronized void setLevel(String lowest) {
+        boolean debug = lowest.equals("debug");
+        Levels.of(lowest).forEach((name, level) -> category(name).setLevel(level));
+        category(Levels.CONSENSUS_NODE)
+                .setFilter(record -> debug || Levels.isError(String.valueOf(record.getMessage())));
+        LAYOUTS.forEach(layout -> layout.setDebug(debug));
     }
 
     /** Stops logging connection errors, because the process is stopping. */
@@ -71,10 +80,9 @@ public final class LogOutputs {
     }
 
     private static OutputStreamHandler handler(OutputStream out, LogSettings settings) {
-        boolean debug = settings.isDebug();
-        var handler =
-                new OutputStreamHandler(
-                        out, settings.json() ? new JsonLayout(debug) : new TextLayout(debug));
+        Layout layout = settings.json() ? new JsonLayout(false) : new TextLayout(false);
+        LAYOUTS.add(layout);
+        var handler = new OutputStreamHandler(out, layout);
         handler.setAutoFlush(true);
         return handler;
     }

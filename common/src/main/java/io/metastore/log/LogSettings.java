@@ -30,7 +30,7 @@ public record LogSettings(
         return new LogSettings("info", true, false, true, List.of(), null);
     }
 
-    boolean isDebug() {
-        return level.equals("debug");
+    public LogSettings withLevel(String other) {
+        return new LogSettings(other, json, stdout, stderr, files, rotation);
     }
 }

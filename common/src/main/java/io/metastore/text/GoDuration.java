@@ -2,6 +2,7 @@ package io.metastore.text;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -69,5 +70,19 @@ public final class GoDuration {
         } catch (java.time.format.DateTimeParseException malformed) {
             throw new IllegalArgumentException("a duration such as 100ms, 5s or 1h30m", malformed);
         }
+    }
+
+    /**
+     * Writes a duration so that {@link #parse} reads it, such as {@code 300ms} or {@code 1h30m}.
+     */
+    public static String text(Duration duration) {
+        if (duration.isNegative()) {
+            return "-" + text(duration.negated());
+        }
+        if (duration.toSeconds() == 0 && !duration.isZero()) {
+            return BigDecimal.valueOf(duration.toNanos(), 6).stripTrailingZeros().toPlainString()
+                    + "ms";
+        }
+        return duration.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
     }
 }

@@ -5,6 +5,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.metastore.api.EtcdVersion;
+import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.health.KvProbe;
 import io.metastore.app.metrics.HealthMetrics;
@@ -109,26 +110,35 @@ final class HttpProducer {
     @GlobalInterceptor
     RpcMetrics rpcMetrics(
             PrometheusMeterRegistry registry,
-            NodeConfig config,
+            CurrentConfig config,
             NodeHistograms histograms,
             @Any Instance<BindableService> services) {
-        SlowWork slow =
-                new SlowWork(
-                        "answering a request",
-                        "the disk, the network to the other members or the processor is busy",
-                        TimeUnit.MILLISECONDS.toNanos(
-                                config.values().millis("warning-unary-request-duration")),
-                        System::nanoTime);
+        SlowWork slow = slowRequests("answering a request", config);
         return new RpcMetrics(
                 registry,
                 services.stream()
                         .map(service -> service.bindService().getServiceDescriptor())
                         .toList(),
-                config.values().text("metrics").equals("extensive"),
+                config.get().values().text("metrics").equals("extensive"),
                 new RpcMetrics.Timing(
                         histograms,
                         System::nanoTime,
                         nanos -> slow.took(nanos).ifPresent(line -> line.to(LOG))));
+    }
+
+    static SlowWork slowRequests(String what, CurrentConfig config) {
+        var slow =
+                new SlowWork(
+                        what,
+                        "the disk, the network to the other members or the processor is busy",
+                        0,
+                        System::nanoTime);
+        config.follow(
+                now ->
+                        slow.setExpectedNanos(
+                                TimeUnit.MILLISECONDS.toNanos(
+                                        now.values().millis("warning-unary-request-duration"))));
+        return slow;
     }
 
     @Produces

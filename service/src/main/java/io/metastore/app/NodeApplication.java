@@ -2,6 +2,9 @@ package io.metastore.app;
 
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.UnixSocket;
+import io.metastore.app.reload.ReloadSignal;
+import io.metastore.app.reload.Reloads;
+import io.metastore.app.reload.SettingsFiles;
 import io.metastore.app.start.ServiceManager;
 import io.metastore.app.stop.OrderlyStop;
 import io.metastore.app.stop.StopSignals;
@@ -29,7 +32,11 @@ public final class NodeApplication implements QuarkusApplication {
 
     private static final AtomicReference<@Nullable NodeConfig> GIVEN = new AtomicReference<>();
 
+    private static final AtomicReference<SettingsFiles> FILES =
+            new AtomicReference<>(SettingsFiles.NONE);
+
     private final Node node;
+    private final Reloads reloads;
     private final NodeConfig config;
     private final CallRules calls;
     private final ExtraListeners listeners;
@@ -42,7 +49,9 @@ public final class NodeApplication implements QuarkusApplication {
             CallRules calls,
             ExtraListeners listeners,
             OrderlyStop stop,
-            Vertx vertx) {
+            Vertx vertx,
+            Reloads reloads) {
+        this.reloads = reloads;
         this.node = node;
         this.config = config;
         this.calls = calls;
@@ -56,8 +65,10 @@ public final class NodeApplication implements QuarkusApplication {
      *
      * @param onExit gets the exit code, and the cause if the node did not start
      */
-    public static void run(NodeConfig config, BiConsumer<Integer, Throwable> onExit) {
+    public static void run(
+            NodeConfig config, SettingsFiles files, BiConsumer<Integer, Throwable> onExit) {
         GIVEN.set(config);
+        FILES.set(files);
         ConnectionExtension.enable();
         Quarkus.run(NodeApplication.class, onExit);
     }
@@ -67,11 +78,18 @@ public final class NodeApplication implements QuarkusApplication {
         return Objects.requireNonNull(GIVEN.get(), "no node was started");
     }
 
+    static SettingsFiles files() {
+        return FILES.get();
+    }
+
     @Override
     public int run(String... arguments) {
-        LOG.debugf("settings %s", config);
+        // Not the whole configuration, which contains the keys for tokens.
+        LOG.debugf("settings %s", config.changed());
         try (listeners) {
             listeners.start();
+            reloads.start();
+            ReloadSignal.passTo(reloads::reloadUnasked);
             if (LaunchMode.current() == LaunchMode.NORMAL) {
                 StopSignals.handle(this::stop);
             }

@@ -32,10 +32,13 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.List;
+import org.jboss.logging.Logger;
 
 /** Makes the node from the configuration: the only place where core objects are created. */
 @Singleton
 final class NodeProducer {
+    private static final Logger LOG = Logger.getLogger(NodeProducer.class);
+
     @Produces
     @Singleton
     NodeConfig config() {
@@ -46,8 +49,9 @@ final class NodeProducer {
     @Singleton
     NodeSettings settings(NodeConfig config, MemberCertificates certificates) {
         boolean forceNewCluster = forcedNewCluster(config).isDue();
-        return NodeSettingsMapping.from(
-                config, MemberIdentity.of(config, certificates.peers()), forceNewCluster);
+        var identity = MemberIdentity.of(config, certificates.peers());
+        NodeSettingsMapping.quotaReduction(config).ifPresent(LOG::info);
+        return NodeSettingsMapping.from(config, identity, forceNewCluster);
     }
 
     @Produces

@@ -23,14 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
-import org.jboss.logging.Logger;
 
 /** Says to the node, in its own terms, what the settings say. */
 final class NodeSettingsMapping {
     /** The name of a group begins with a letter, which the id of a cluster may not. */
     private static final String GROUP_PREFIX = "cluster-";
-
-    private static final Logger LOG = Logger.getLogger(NodeSettingsMapping.class);
 
     private NodeSettingsMapping() {}
 
@@ -97,20 +94,29 @@ final class NodeSettingsMapping {
     }
 
     /** What the memory engine keeps must fit the heap, whatever the quota says. */
-    private static long quotaBytes(NodeConfig config) {
+    static long quotaBytes(NodeConfig config) {
+        long configured = configuredQuotaBytes(config);
+        long fitting = HeapShares.stateBytes(Runtime.getRuntime().maxMemory());
+        return !isStateOnHeap(config) || (configured >= 0 && configured <= fitting)
+                ? configured
+                : fitting;
+    }
+
+    private static long configuredQuotaBytes(NodeConfig config) {
         long given = config.values().whole("quota-backend-bytes");
-        long configured = given == 0 ? SpaceLimits.QUOTA_BYTES_DEFAULT : given;
-        long heapBytes = Runtime.getRuntime().maxMemory();
-        long fitting = HeapShares.stateBytes(heapBytes);
-        if (!isStateOnHeap(config) || (configured >= 0 && configured <= fitting)) {
-            return configured;
-        }
-        LOG.infof(
-                "a heap of %d MiB has room for %d MiB of data, so the quota is"
-                        + " reduced to that; for more, use a larger heap (-Xmx) or"
-                        + " --storage rocksdb",
-                heapBytes >> 20, fitting >> 20);
-        return fitting;
+        return given == 0 ? SpaceLimits.QUOTA_BYTES_DEFAULT : given;
+    }
+
+    /** Explains why the quota is less than its setting, if it is. */
+    static Optional<String> quotaReduction(NodeConfig config) {
+        long bytes = quotaBytes(config);
+        return bytes == configuredQuotaBytes(config)
+                ? Optional.empty()
+                : Optional.of(
+                        ("a heap of %d MiB has room for %d MiB of data, so the quota is"
+                                        + " reduced to that; for more, use a larger heap (-Xmx) or"
+                                        + " --storage rocksdb")
+                                .formatted(Runtime.getRuntime().maxMemory() >> 20, bytes >> 20));
     }
 
     /** The identity that the flags describe, for a cluster that begins now. */

@@ -25,10 +25,11 @@ final class RestLog implements RequestObserver {
             slow.took(tookNanos)
                     .ifPresent(line -> line.detail("request-id", exchange.requestId()).to(LOG));
         }
+        // Not the path itself, which can contain a key.
         LOG.debugf(
                 "request stats method=%s path=%s request-id=%s took=%dus status=%d",
                 route.method(),
-                exchange.target().path(),
+                route.template(),
                 exchange.requestId(),
                 tookNanos / 1000,
                 exchange.request().response().getStatusCode());

@@ -1,9 +1,9 @@
 package io.metastore.app;
 
 import io.metastore.address.UrlHosts;
+import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.metrics.HttpMetrics;
-import io.metastore.events.SlowWork;
 import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 
 /** Creates the REST interface. */
 @SuppressWarnings("deprecation") // The platform brings the registry of the former library.
@@ -34,12 +33,18 @@ final class RestProducer {
     RestRoutes routes(
             Node node,
             Callers callers,
-            NodeConfig config,
+            CurrentConfig config,
             RestSettings settings,
             HttpMetrics metrics,
             MessageWork work,
             Tracing tracing) {
-        List<RequestObserver> observers = new ArrayList<>(List.of(metrics, log(config)));
+        List<RequestObserver> observers =
+                new ArrayList<>(
+                        List.of(
+                                metrics,
+                                new RestLog(
+                                        HttpProducer.slowRequests(
+                                                "answering an HTTP request", config))));
         if (tracing.isOn()) {
             observers.add(new RequestSpans(tracing));
         }
@@ -59,19 +64,10 @@ final class RestProducer {
         return new HttpMetrics(registry);
     }
 
-    private static RestLog log(NodeConfig config) {
-        return new RestLog(
-                new SlowWork(
-                        "answering an HTTP request",
-                        "the disk, the network to the other members or the processor is busy",
-                        TimeUnit.MILLISECONDS.toNanos(
-                                config.values().millis("warning-unary-request-duration")),
-                        System::nanoTime));
-    }
-
     @Produces
     @Singleton
-    static RestSettings settings(NodeConfig config) {
+    static RestSettings settings(CurrentConfig current) {
+        NodeConfig config = current.get();
         Set<String> hosts = new HashSet<>(config.values().list("host-whitelist"));
         config.urls().advertiseClient().stream()
                 .map(UrlHosts::host)
@@ -82,8 +78,7 @@ final class RestProducer {
                 hosts,
                 config.security().certificateUsers(),
                 config.values().count("max-request-bytes"),
-                config.values().count("max-event-streams"),
-                config.values().flag("enable-store-api"),
-                config.changed());
+                () -> current.get().values().count("max-event-streams"),
+                config.values().flag("enable-store-api"));
     }
 }

@@ -21,21 +21,24 @@ import org.jspecify.annotations.Nullable;
  * sections ({@link FileKeys}). {@link FileValues} reads the values.
  */
 final class ConfigFile {
+    private final String flag;
     private final Path file;
     private final Map<String, GivenSetting> given = new LinkedHashMap<>();
     private final List<String> warnings = new ArrayList<>();
 
-    private ConfigFile(Path file) {
+    private ConfigFile(String flag, Path file) {
+        this.flag = flag;
         this.file = file;
     }
 
     /**
      * Reads the settings of a file.
      *
+     * @param flag the setting that names the file
      * @throws SettingException naming the file and key if it is unreadable or invalid
      */
-    static SettingSource read(Path file) {
-        var reading = new ConfigFile(file);
+    static SettingSource read(String flag, Path file) {
+        var reading = new ConfigFile(flag, file);
         reading.load().forEach((key, value) -> reading.entry("", key, value));
         return new SettingSource(reading.given, reading.warnings);
     }
@@ -52,7 +55,7 @@ final class ConfigFile {
             throw new SettingException("%s: expected lines like \"name: node1\"".formatted(file));
         } catch (IOException unreadable) {
             throw new SettingException(
-                    "config-file: cannot read %s: %s".formatted(file, reason(unreadable)));
+                    "%s: cannot read %s: %s".formatted(flag, file, reason(unreadable)));
         }
     }
 

@@ -4,6 +4,7 @@ import io.metastore.app.DirectoryGuard;
 import io.metastore.app.NodeApplication;
 import io.metastore.app.StoppedRepair;
 import io.metastore.app.config.SettingException;
+import io.metastore.app.reload.ReloadSignal;
 import io.metastore.app.start.StartChecks;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.disk.UnpackedLibrary;
@@ -21,6 +22,7 @@ final class QuarkusNode implements NodeRunner {
 
     @Override
     public int run(ServerSettings settings) {
+        boolean signals = ReloadSignal.handle();
         settings.properties().forEach(System::setProperty);
         if (LaunchMode.current() != LaunchMode.DEVELOPMENT) {
             System.setProperty("quarkus.log.console.enabled", "false");
@@ -37,10 +39,14 @@ final class QuarkusNode implements NodeRunner {
         } catch (RuntimeException e) {
             return failed(StartFailure.explain(e));
         }
+        if (!signals && settings.files().configFile() != null && !ReloadSignal.reclaim()) {
+            LOG.info("this process does not receive SIGHUP; use metastore settings reload");
+        }
         var exitCode = new AtomicInteger(ExitCode.OK);
         var startFailure = new AtomicReference<Throwable>();
         NodeApplication.run(
                 settings.node(),
+                settings.files(),
                 (code, cause) -> {
                     startFailure.set(cause);
                     stopped(code, cause, exitCode);

@@ -32,6 +32,8 @@ final class RootCommand implements Callable<Integer> {
               member       Lists, adds, promotes, updates and removes members of a cluster.
               alarm, defrag, move-leader
                            Maintain a cluster.
+              settings, log-level
+                           Change settings of members without a restart.
               upgrade      Shows and finishes an upgrade of MetaStore.
               snapshot     Backs up a cluster and creates a new cluster from a backup.
               backup       Keeps a continuous backup, from which any second can be restored.

@@ -21,7 +21,9 @@ final class ServerHelp {
             The flags are the same as etcd's. Write them as --name value or --name=value, with one or two
             dashes. Every flag can also be set as an environment variable: METASTORE_DATA_DIR or
             ETCD_DATA_DIR for --data-dir. Flags override METASTORE_* variables, which override ETCD_*
-            variables. A file given with --config-file replaces all of them.
+            variables. A file given with --config-file replaces all of them. After SIGHUP or
+            "metastore settings reload", the member reads that file again, and changes the settings that
+            are marked as reloadable.
 
             A single member for clients on this machine:
               metastore server
@@ -64,7 +66,7 @@ final class ServerHelp {
         List<Setting> settings =
                 SettingsTable.all().stream()
                         .filter(setting -> setting.topic() == topic)
-                        .filter(setting -> setting.status() == SettingStatus.EFFECTIVE)
+                        .filter(setting -> setting.status().works())
                         .toList();
         if (settings.isEmpty()) {
             return;
@@ -73,7 +75,7 @@ final class ServerHelp {
         for (Setting setting : settings) {
             text.append("  --").append(setting.name());
             text.append(setting.defaultText().isEmpty() ? "" : " '" + setting.defaultText() + "'");
-            text.append("\n");
+            text.append(setting.isReloadable() ? " (reloadable)\n" : "\n");
             wrapped(List.of(setting.meaning().split(" ", -1)), text);
         }
     }

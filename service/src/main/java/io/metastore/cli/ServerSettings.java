@@ -6,9 +6,12 @@ import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.NodeConfigMapping;
 import io.metastore.app.config.QuarkusProperties;
 import io.metastore.app.config.UrlList;
+import io.metastore.app.reload.SettingsFiles;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The validated settings of a server.
@@ -17,12 +20,14 @@ import java.util.Map;
  * @param origins the source of each given setting, by name
  * @param properties configuration properties for Quarkus
  * @param warnings warnings to log
+ * @param files what a reload reads
  */
 record ServerSettings(
         NodeConfig node,
         Map<String, String> origins,
         Map<String, String> properties,
-        List<String> warnings) {
+        List<String> warnings,
+        SettingsFiles files) {
     ServerSettings {
         origins = Map.copyOf(origins);
         properties = Map.copyOf(properties);
@@ -34,7 +39,22 @@ record ServerSettings(
             Map<String, String> values, Map<String, String> origins, List<String> warnings) {
         NodeConfig node = NodeConfigMapping.from(values);
         return new ServerSettings(
-                node, origins, QuarkusProperties.of(node), withUnserved(node, values, warnings));
+                node,
+                origins,
+                QuarkusProperties.of(node),
+                withUnserved(node, values, warnings),
+                SettingsFiles.NONE);
+    }
+
+    /** The same settings, and how to read them again. */
+    ServerSettings from(
+            @Nullable Path configFile, @Nullable Path overrideFile, SettingsFiles.Reader reader) {
+        return new ServerSettings(
+                node,
+                origins,
+                properties,
+                warnings,
+                new SettingsFiles(configFile, overrideFile, reader, warnings));
     }
 
     private static List<String> withUnserved(

@@ -4,23 +4,26 @@ import io.metastore.app.config.FeatureGates;
 import io.metastore.app.config.Setting;
 import io.metastore.app.config.SettingException;
 import io.metastore.app.config.SettingsTable;
+import io.metastore.app.reload.SettingsFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the sources of settings. A configuration file replaces all others. Otherwise, the order of
  * precedence is: flags, {@code metastore.*} system properties, {@code METASTORE_*} variables,
- * {@code ETCD_*} variables.
+ * {@code ETCD_*} variables. The override file comes before all of them.
  */
 final class SettingsResolver {
     private static final String FILE = "config-file";
 
     private final List<String> warnings = new ArrayList<>();
-    private boolean fromFile;
+    private @Nullable Path configFile;
+    private @Nullable Path overrideFile;
 
     private SettingsResolver() {}
 
@@ -36,8 +39,20 @@ final class SettingsResolver {
             List<String> arguments,
             Map<String, String> environment,
             Map<String, String> properties) {
+        return resolve(arguments, environment, properties, null);
+    }
+
+    /**
+     * @param overrides stand in for the content of the override file
+     */
+    private static ServerSettings resolve(
+            List<String> arguments,
+            Map<String, String> environment,
+            Map<String, String> properties,
+            @Nullable Map<String, String> overrides) {
         var resolver = new SettingsResolver();
         var merged = resolver.merge(arguments, environment, properties);
+        resolver.override(merged, overrides);
         ExperimentalSettings.replace(merged, resolver.warnings);
         merged.values().forEach(resolver::judge);
         linesForPrograms(merged);
@@ -50,12 +65,33 @@ final class SettingsResolver {
                     values.put(name, given.value());
                     origins.put(name, given.origin());
                 });
-        if (resolver.fromFile) {
+        if (resolver.configFile != null) {
             // As in etcd, a file with listen addresses does not need advertised ones.
             Setting advertised = SettingsTable.named("advertise-client-urls");
             values.putIfAbsent(advertised.name(), advertised.defaultText());
         }
-        return ServerSettings.of(values, origins, resolver.warnings);
+        return ServerSettings.of(values, origins, resolver.warnings)
+                .from(
+                        resolver.configFile,
+                        resolver.overrideFile,
+                        other -> {
+                            ServerSettings again =
+                                    resolve(arguments, environment, properties, other);
+                            return new SettingsFiles.Reading(again.node(), again.warnings());
+                        });
+    }
+
+    /** An empty value stays, so that the default replaces a flag, and an experimental one too. */
+    private void override(
+            Map<String, GivenSetting> merged, @Nullable Map<String, String> overrides) {
+        GivenSetting file = merged.get(Overrides.FILE);
+        if (file != null && !file.value().isEmpty()) {
+            overrideFile = Path.of(file.value());
+            SettingSource content =
+                    overrides == null ? Overrides.read(overrideFile) : Overrides.of(overrides);
+            warnings.addAll(content.warnings());
+            merged.putAll(content.settings());
+        }
     }
 
     private Map<String, GivenSetting> merge(
@@ -68,8 +104,8 @@ final class SettingsResolver {
             file = fileVariable(environment);
         }
         if (file != null && !file.value().isEmpty()) {
-            fromFile = true;
-            SettingSource content = ConfigFile.read(Path.of(file.value()));
+            configFile = Path.of(file.value());
+            SettingSource content = ConfigFile.read(FILE, configFile);
             warnings.addAll(content.warnings());
             return new LinkedHashMap<>(content.settings());
         }
@@ -124,7 +160,7 @@ final class SettingsResolver {
             return;
         }
         switch (setting.status()) {
-            case EFFECTIVE -> {}
+            case EFFECTIVE, RELOADABLE -> {}
             case ACCEPTED ->
                     warnings.add(
                             "%s (from %s) has no effect: %s"

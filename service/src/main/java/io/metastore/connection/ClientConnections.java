@@ -38,7 +38,7 @@ public final class ClientConnections {
     final Supplier<MessageMemory> memory;
     final LongSupplier nanoTime;
 
-    private final ConnectionLimits limits;
+    private volatile ConnectionLimits limits;
     private final Map<ClientLimit, Long> refusals = new EnumMap<>(ClientLimit.class);
     private final Map<ClientLimit, Long> loggedNanos = new EnumMap<>(ClientLimit.class);
     private volatile boolean leaving;
@@ -59,6 +59,11 @@ public final class ClientConnections {
 
     ConnectionLimits limits() {
         return limits;
+    }
+
+    /** Lower limits close nothing that is open. */
+    public void setLimits(ConnectionLimits limits) {
+        this.limits = limits;
     }
 
     public int open() {

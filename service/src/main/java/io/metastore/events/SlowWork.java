@@ -18,7 +18,7 @@ public final class SlowWork {
 
     private final String what;
     private final String meaning;
-    private final long expectedNanos;
+    private volatile long expectedNanos;
     private final LongSupplier nanoTime;
     private volatile @Nullable Long beganMillis;
     private @Nullable Long toldMillis;
@@ -34,6 +34,10 @@ public final class SlowWork {
         this.meaning = meaning;
         this.expectedNanos = expectedNanos;
         this.nanoTime = nanoTime;
+    }
+
+    public void setExpectedNanos(long nanos) {
+        expectedNanos = nanos;
     }
 
     /** Records the duration of one operation. Returns the line to log, if there is one. */

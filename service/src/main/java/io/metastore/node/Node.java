@@ -67,6 +67,7 @@ public final class Node implements AutoCloseable {
     final Stores stores;
     final Replication replication;
     final MemberGate gate;
+    final ApplyMeter meter;
     private final NodeStats stats;
     private final SpaceGuards space;
     private final MessageMemory messages;
@@ -96,6 +97,7 @@ public final class Node implements AutoCloseable {
         stores = Stores.of(storage);
         stores.level().beforeEachLevel(environment.events()::levelMet);
         stats = new NodeStats(environment.nanoTime());
+        meter = new ApplyMeter(stats, environment, settings.slowApplyMillis() * 1_000_000);
         replication = Replication.of(settings, stores, consensus, environment, stats);
         space = createSpaceGuards();
         messages =
@@ -209,7 +211,7 @@ public final class Node implements AutoCloseable {
                 new RevisionTimes(stores.keys()::revision, environment.nanoTime()),
                 new QuotaWarning(
                         stores.engine(),
-                        space.quotaBytes(),
+                        space::quotaBytes,
                         compaction::removedVersions,
                         environment));
     }
@@ -254,8 +256,6 @@ public final class Node implements AutoCloseable {
     private Replica replica(LeaseExpirer leases) {
         Applier applier =
                 new Applier(stores.state(), replication.headers(), watches::isPrevKvWanted);
-        ApplyMeter meter =
-                new ApplyMeter(stats, environment, settings.slowApplyMillis() * 1_000_000);
         return new Replica(
                 stores,
                 new EntryApplier(stores, applier, replication.proposals(), watches, meter),

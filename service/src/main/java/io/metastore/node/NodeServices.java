@@ -72,7 +72,7 @@ public final class NodeServices {
                 new BrowseService(
                         reader,
                         node.stores.keys().history(),
-                        new Restorer(kv, node.settings.kvLimits()),
+                        new Restorer(kv),
                         node.environment.nanoTime());
         times = new TimeService(reader, node.stores.level(), node.environment.wallMillis());
         top = top(node, traffic);

@@ -14,6 +14,7 @@ import io.metastore.rest.cluster.AlarmResource;
 import io.metastore.rest.cluster.BackupReply;
 import io.metastore.rest.cluster.MaintenanceResource;
 import io.metastore.rest.cluster.MemberResource;
+import io.metastore.rest.cluster.SettingsResource;
 import io.metastore.rest.cluster.StatusResource;
 import io.metastore.rest.cluster.TopResource;
 import io.metastore.rest.debug.DebugEndpoints;
@@ -53,6 +54,7 @@ public final class RestRoutes {
                     MemberResource.class,
                     RoleResource.class,
                     SessionResource.class,
+                    SettingsResource.class,
                     StatusResource.class,
                     TopResource.class,
                     UserResource.class);

@@ -40,7 +40,7 @@ import java.util.function.Consumer;
 public final class WatchHub implements AutoCloseable {
     private final Object lock = new Object();
     private final WatchEnvironment environment;
-    private final WatchLimits limits;
+    private volatile WatchLimits limits;
     private final WatchStats stats = new WatchStats();
     private final SyncedWatchers watchers;
     private final Set<WatchStream> streams = new LinkedHashSet<>();
@@ -53,6 +53,11 @@ public final class WatchHub implements AutoCloseable {
         this.limits = limits;
         this.watchers = new SyncedWatchers(stats, initialRevision);
         this.compactRevision = environment.history().compactRevision();
+    }
+
+    /** Open streams follow only the numbers of watchers, and keep those that they have. */
+    public void setLimits(WatchLimits limits) {
+        this.limits = limits;
     }
 
     /** Counters for metrics. */

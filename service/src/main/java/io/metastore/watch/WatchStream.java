@@ -184,8 +184,8 @@ public final class WatchStream {
         if (request.getWatchId() != 0 && watchers.isTaken(request.getWatchId())) {
             return WatchCancelReason.DUPLICATE_ID;
         }
-        if (watchers.size() >= limits.watchersPerStreamMax()
-                || hub.stats().watchers() >= limits.watchersMax()) {
+        if (watchers.size() >= hub.limits().watchersPerStreamMax()
+                || hub.stats().watchers() >= hub.limits().watchersMax()) {
             hub.stats().refused();
             return TOO_MANY_WATCHERS;
         }

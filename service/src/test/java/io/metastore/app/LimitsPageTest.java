@@ -2,6 +2,7 @@ package io.metastore.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.NodeConfigMapping;
 import io.metastore.app.config.QuarkusProperties;
@@ -65,7 +66,7 @@ final class LimitsPageTest {
                 QuarkusProperties.of(config),
                 config.connections(),
                 NodeProducer.peerLimits(config),
-                RestProducer.settings(config).eventStreamsMax(),
+                RestProducer.settings(new CurrentConfig(config)).eventStreamsMax().getAsInt(),
                 node.proposals(),
                 node.watches(),
                 node.txnOpsMax(),

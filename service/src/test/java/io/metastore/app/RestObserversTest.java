@@ -12,7 +12,6 @@ import io.metastore.node.kv.AmpleMemory;
 import io.metastore.rest.RestRoutes;
 import io.metastore.rest.routing.RestSettings;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -26,13 +25,7 @@ import org.junit.jupiter.api.Test;
 final class RestObserversTest {
     private static final RestSettings SETTINGS =
             new RestSettings(
-                    Set.of(),
-                    Set.of(),
-                    false,
-                    SoloMember.REQUEST_BYTES_MAX,
-                    1_000,
-                    false,
-                    Map.of());
+                    Set.of(), Set.of(), false, SoloMember.REQUEST_BYTES_MAX, () -> 1_000, false);
 
     private final ConcurrentLinkedQueue<String> lines = new ConcurrentLinkedQueue<>();
     private final Handler handler =

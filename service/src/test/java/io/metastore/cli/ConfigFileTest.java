@@ -109,7 +109,7 @@ class ConfigFileTest {
 
     private String value(String setting, String text) throws IOException {
         Files.writeString(file, text);
-        return ConfigFile.read(file).settings().get(setting).value();
+        return ConfigFile.read("config-file", file).settings().get(setting).value();
     }
 
     @ParameterizedTest
@@ -154,7 +154,8 @@ class ConfigFileTest {
     void a_file_is_read_however_it_is_saved(SavedAs form) throws IOException {
         Files.write(file, form.bytes("# comment\nname: Zürich\n"));
 
-        assertThat(ConfigFile.read(file).settings().get("name").value()).isEqualTo("Zürich");
+        assertThat(ConfigFile.read("config-file", file).settings().get("name").value())
+                .isEqualTo("Zürich");
     }
 
     @ParameterizedTest
@@ -177,7 +178,7 @@ class ConfigFileTest {
     void what_is_unclear_is_rejected_with_its_line(String text, String message) throws IOException {
         Files.writeString(file, "name: x\n" + text.replace('~', '\n'), StandardCharsets.ISO_8859_1);
 
-        assertThatThrownBy(() -> ConfigFile.read(file))
+        assertThatThrownBy(() -> ConfigFile.read("config-file", file))
                 .isInstanceOf(SettingException.class)
                 .hasMessageContainingAll(file.toString(), message)
                 .hasMessageNotContaining("hunter2");
@@ -187,7 +188,7 @@ class ConfigFileTest {
     void a_no_break_space_is_named() throws IOException {
         Files.writeString(file, "name:\u00A0x\ncors: y\n");
 
-        assertThatThrownBy(() -> ConfigFile.read(file))
+        assertThatThrownBy(() -> ConfigFile.read("config-file", file))
                 .hasMessageEndingWith("line 1 has a no-break space");
     }
 

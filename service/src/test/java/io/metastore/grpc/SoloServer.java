@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerInterceptor;
+import io.metastore.app.reload.FlagSettings;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.grpc.transport.GrpcRoute;
@@ -86,6 +87,7 @@ public final class SoloServer implements AutoCloseable {
                         parts.top(),
                         parts.space(),
                         parts.standby()),
+                new SettingsGrpcService(calls, FlagSettings.service()),
                 new AuthGrpcService(
                         calls, node.authentication().service(), node.authentication().signIn()),
                 new LeaseGrpcService(calls, parts.leases()),

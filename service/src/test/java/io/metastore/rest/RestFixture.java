@@ -20,7 +20,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -37,9 +36,8 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
                     Set.of("*", "meta.example"),
                     false,
                     SoloMember.REQUEST_BYTES_MAX,
-                    1_000,
-                    true,
-                    Map.of("name", "m1"));
+                    () -> 1_000,
+                    true);
 
     private static final MessageWork WORK = new MessageWork(AmpleMemory::open);
 
@@ -61,7 +59,7 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
                         router -> {
                             router.route().handler(routes.paths());
                             router.route("/debug/*").handler(routes.debug(true));
-                            router.route("/api/v1/*").handler(UnitResources.serve(node, SETTINGS));
+                            router.route("/api/v1/*").handler(UnitResources.serve(node));
                             router.route().handler(routes.root());
                         });
     }

@@ -1,10 +1,11 @@
 package io.metastore.rest;
 
+import io.metastore.app.reload.FlagSettings;
 import io.metastore.node.Node;
+import io.metastore.node.settings.SettingsService;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.Handover;
 import io.metastore.rest.resource.Resources;
-import io.metastore.rest.routing.RestSettings;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
@@ -29,7 +30,8 @@ import org.jboss.resteasy.reactive.spi.BeanFactory;
 final class UnitResources {
     private UnitResources() {}
 
-    static Handler<RoutingContext> serve(Node node, RestSettings settings) {
+    static Handler<RoutingContext> serve(Node node) {
+        var settings = FlagSettings.withOverrideFile();
         var prepared =
                 scan().prepare(
                                 UnitResources.class.getClassLoader(),
@@ -82,7 +84,7 @@ final class UnitResources {
         }
     }
 
-    private static BeanFactory<Object> bean(String name, Node node, RestSettings settings) {
+    private static BeanFactory<Object> bean(String name, Node node, SettingsService settings) {
         return () ->
                 new BeanFactory.BeanInstance<>() {
                     @Override

@@ -7,6 +7,7 @@ import io.metastore.app.config.ValueType;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** The flags of the server, with their variables, properties and keys in a configuration file. */
 final class SettingSurface {
@@ -53,7 +54,7 @@ final class SettingSurface {
                     flag,
                     "variable " + setting.variable((String) variables.constant("ETCD_PREFIX")));
         }
-        if (setting.status() == SettingStatus.EFFECTIVE) {
+        if (Set.of("EFFECTIVE", "RELOADABLE").contains(setting.status().name())) {
             surface.offers(flag, "its effect");
         } else if (setting.status() == SettingStatus.BLOCKED) {
             surface.needs(flag, "its default");

@@ -14,7 +14,7 @@ final class DocumentedSettings {
             Path.of(System.getProperty("basedir", "."), "..", "..", "docs", "configuration.md");
     private static final Pattern ROW =
             Pattern.compile(
-                    "\\| `([a-z0-9-]+)` \\| (?:`(.*?)`)? *\\| (.*?) \\| (works|accepted.*?) \\|.*");
+                    "\\| `([a-z0-9-]+)` \\| (?:`(.*?)`)? *\\| (.*?) \\| (works.*?|accepted.*?) \\|.*");
 
     /** Test values for settings whose automatic value would prevent the start or its log line. */
     private static final Map<String, String> CHOSEN =

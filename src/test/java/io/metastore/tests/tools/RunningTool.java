@@ -70,6 +70,11 @@ final class RunningTool implements AutoCloseable {
         return process.isAlive();
     }
 
+    /** Sends SIGHUP. */
+    void hangUp() throws IOException, InterruptedException {
+        new ProcessBuilder("sh", "-c", "kill -HUP " + process.pid()).start().waitFor();
+    }
+
     /** Interrupts it, like Ctrl-C. */
     void terminate() {
         process.destroy();

@@ -18,6 +18,7 @@ import io.metastore.cli.etcdctl.cluster.DowngradeCommands;
 import io.metastore.cli.etcdctl.cluster.EndpointCommands;
 import io.metastore.cli.etcdctl.cluster.MemberCommands;
 import io.metastore.cli.etcdctl.cluster.MoveLeaderCommand;
+import io.metastore.cli.etcdctl.cluster.SettingsCommands;
 import io.metastore.cli.etcdctl.cluster.SnapshotCommand;
 import io.metastore.cli.etcdctl.cluster.UpgradeCommands;
 import io.metastore.cli.etcdctl.command.Command;
@@ -77,6 +78,8 @@ final class CommandTable {
                     "import",
                     "context",
                     TopCommand.NAME,
+                    "settings",
+                    "log-level",
                     UpgradeCommands.NAME);
 
     private CommandTable() {}
@@ -121,6 +124,8 @@ final class CommandTable {
             case "edit" -> EditCommand.command();
             case "export" -> FileCommands.exportKeys();
             case "import" -> FileCommands.importKeys();
+            case "settings" -> SettingsCommands.settings();
+            case "log-level" -> SettingsCommands.logLevel();
             case "context" -> ContextCommands.command();
             case TopCommand.NAME -> TopCommand.command();
             case UpgradeCommands.NAME -> UpgradeCommands.command();

@@ -9,6 +9,7 @@ import io.metastore.node.maintenance.VerificationSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +23,8 @@ import java.util.stream.Stream;
  * variables, configuration file, help and documentation follow from the row. Then read it by its
  * name from {@link NodeConfig#values()}, where {@code app} creates the object that needs it. Read
  * it here only if a value that the row allows can still be wrong, so that the member does not
- * start.
+ * start. If it can change while the member runs, mark the row RELOADABLE, and see {@link
+ * CurrentConfig}.
  */
 public final class NodeConfigMapping {
     private static final String ETCD_CLUSTER_DEFAULT = "default=http://localhost:2380";
@@ -59,6 +61,35 @@ public final class NodeConfigMapping {
                         changed(given));
         NodeConfigRules.check(values, node);
         return node;
+    }
+
+    /**
+     * The settings of a running member after a reload.
+     *
+     * @param read its reloadable settings count; all others stay as they are
+     */
+    public static NodeConfig reloaded(NodeConfig running, NodeConfig read) {
+        Map<String, String> changed = new HashMap<>(running.changed());
+        for (Setting setting : SettingsTable.all()) {
+            if (setting.isReloadable()) {
+                changed.compute(setting.name(), (name, old) -> read.changed().get(name));
+            }
+        }
+        var values = new SettingValues(changed);
+        return new NodeConfig(
+                running.member(),
+                running.urls(),
+                running.cluster(),
+                requests(values),
+                connections(values),
+                compaction(values),
+                running.verification(),
+                running.console(),
+                running.security(),
+                running.auth().withWaitingPasswordsMax(read.auth().waitingPasswordsMax()),
+                running.audit(),
+                running.logging().withLevel(read.logging().level()),
+                changed);
     }
 
     private static Map<String, String> changed(Map<String, String> given) {

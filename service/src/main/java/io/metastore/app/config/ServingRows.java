@@ -31,7 +31,8 @@ final class ServingRows {
             storage|choice memory/rocksdb|memory|EFFECTIVE|Storage engine: memory keeps the data on the heap, rocksdb on disk. It can change between starts and differ between members.
             rocksdb-memory-bytes|int 0|0|EFFECTIVE|Memory for RocksDB's caches and write buffers, at least 64 MiB; 0 means a quarter of the machine's memory. From 512 MiB on, RocksDB uses about 1.5 more bytes per key.
             read-mode|choice index/lease|index|EFFECTIVE|How the leader confirms its leadership before a linearizable read: index asks a majority, lease relies on the clocks of the members.
-            leader-priority|int 0 1000000|1|EFFECTIVE|The leader hands over to a voter with a higher number that has kept up for 30 s. Use 0 for a member that should not lead; it still can if it is needed.
+            override-file|path||EFFECTIVE|YAML file with reloadable settings, which override all other sources. The member reloads by itself when the file changes. A missing file counts as empty.
+            leader-priority|int 0 1000000|1|RELOADABLE|The leader hands over to a voter with a higher number that has kept up for 30 s. Use 0 for a member that should not lead; it still can if it is needed.
             leader-priority-file|path||EFFECTIVE|File with a number that overrides leader-priority. It is read again every second, so the priority can change without a restart.
             learner-serves-clients|bool|false|EFFECTIVE|As a learner, this member also serves watches, linearizable reads and writes, and counts as ready. That makes it a read replica.
             id|int 1 7||EFFECTIVE|Position of this member in --cluster, starting with 1. Its name becomes node<id>.
@@ -44,47 +45,47 @@ final class ServingRows {
             enable-store-api|bool|false|EFFECTIVE|Serves the keys of /store at the root of the client port, too, if no other path matches.
             client-cert-allowed-cn|list||EFFECTIVE|Allowed common names in client certificates, separated by commas.
             audit-log|text||EFFECTIVE|Writes a line for each change and each refused request, with its user and address, to this file or to stdout. The file is rotated as in log-rotation-config-json.
-            max-connections|int 1 2147483647|10000|EFFECTIVE|Maximum number of client connections to each URL that the member listens on.
-            max-connections-per-address|int 1 2147483647|5000|EFFECTIVE|Maximum number of those connections from one IP address.
-            max-open-calls|int 0 2147483647|0|EFFECTIVE|Maximum number of gRPC calls in progress, including streams, for all clients together. 0 means 10000, plus one for every 64 KiB of heap.
-            max-watchers|int 0|0|EFFECTIVE|Maximum number of watchers for all clients together. 0 means 100000, plus one for every 4 KiB of heap.
-            connection-start-timeout|duration|10s|EFFECTIVE|Time that a new connection has until its first request, or until HTTP/2 has started.
+            max-connections|int 1 2147483647|10000|RELOADABLE|Maximum number of client connections to each URL that the member listens on.
+            max-connections-per-address|int 1 2147483647|5000|RELOADABLE|Maximum number of those connections from one IP address.
+            max-open-calls|int 0 2147483647|0|RELOADABLE|Maximum number of gRPC calls in progress, including streams, for all clients together. 0 means 10000, plus one for every 64 KiB of heap.
+            max-watchers|int 0|0|RELOADABLE|Maximum number of watchers for all clients together. 0 means 100000, plus one for every 4 KiB of heap.
+            connection-start-timeout|duration|10s|RELOADABLE|Time that a new connection has until its first request, or until HTTP/2 has started.
             connection-overhead-bytes|int 1 2147483647|65536|EFFECTIVE|Bytes that a client may send each second on one HTTP/2 connection beside its requests, such as pings. A new connection may send four times as many at once.
             connection-stall-timeout|duration|3s|EFFECTIVE|Time after which a connection without progress is closed, if others need the memory that its requests and responses take.
             max-waiting-connections-per-address|int 1 2147483647|1024|EFFECTIVE|Maximum number of new connections from one IP address that wait for the member, and of TLS handshakes that wait to begin.
             max-non-member-connections|int 1 2147483647|1000|EFFECTIVE|Maximum number of connections to the peer URLs from processes that are not members, or have not shown yet that they are.
-            max-waiting-writes|int 1 2147483647|32768|EFFECTIVE|Maximum number of writes that wait for a place in the log, for all clients together.
+            max-waiting-writes|int 1 2147483647|32768|RELOADABLE|Maximum number of writes that wait for a place in the log, for all clients together.
             large-write-bytes|int 1 2147483647|16777216|EFFECTIVE|Bytes that one client may write each second in values of 256 KiB or more while others write. One such value a second is always allowed.
-            max-waiting-reads|int 1 2147483647|65536|EFFECTIVE|Maximum number of linearizable reads that wait until the member is up to date.
-            max-waiting-passwords|int 1 2147483647|100|EFFECTIVE|Maximum number of passwords from one client that wait to be checked.
+            max-waiting-reads|int 1 2147483647|65536|RELOADABLE|Maximum number of linearizable reads that wait until the member is up to date.
+            max-waiting-passwords|int 1 2147483647|100|RELOADABLE|Maximum number of passwords from one client that wait to be checked.
             max-waiting-searches|int 1 2147483647|256|EFFECTIVE|Maximum number of requests for lists and searches, such as those of the console, that wait for a thread.
-            max-lock-waiters|int 1 2147483647|10000|EFFECTIVE|Maximum number of calls that wait for a lock or an election.
+            max-lock-waiters|int 1 2147483647|10000|RELOADABLE|Maximum number of calls that wait for a lock or an election.
             max-concurrent-snapshots|int 1 1000|2|EFFECTIVE|Maximum number of snapshots that are sent to clients at the same time.
-            max-watchers-per-stream|int 1 2147483647|100000|EFFECTIVE|Maximum number of watchers on one stream.
+            max-watchers-per-stream|int 1 2147483647|100000|RELOADABLE|Maximum number of watchers on one stream.
             watch-buffer-bytes|int 1|4194304|EFFECTIVE|Bytes of events that the member keeps for a watch stream whose client reads slowly. The client receives the others later, from the history.
-            max-event-streams|int 1 2147483647|20000|EFFECTIVE|Maximum number of event streams over HTTP.
+            max-event-streams|int 1 2147483647|20000|RELOADABLE|Maximum number of event streams over HTTP.
             shutdown-timeout|duration|25s|EFFECTIVE|Time that calls in progress have to finish after SIGTERM or SIGINT. A second signal ends the process at once.
             console|choice on/read-only/off|on|EFFECTIVE|Serves the web console at /console/. With read-only, it changes nothing.
             console-label|text||EFFECTIVE|Text at the top of the console that tells clusters apart, for example PROD eu-1.
             console-color|choice gray/red/orange/green/blue/purple|gray|EFFECTIVE|Color of console-label.
             # LIMITS
             max-request-bytes|int 1 10485760|1572864|EFFECTIVE|Maximum size of a request in bytes, up to 10 MiB.
-            max-txn-ops|int 1 2147483647|128|EFFECTIVE|Maximum number of operations in a transaction.
+            max-txn-ops|int 1 2147483647|128|RELOADABLE|Maximum number of operations in a transaction.
             max-concurrent-streams|int 1 4294967295|4294967295|EFFECTIVE|Maximum number of concurrent streams on one client connection.
             grpc-keepalive-min-time|duration|5s|ACCEPTED|Clients may ping more often, but floods of pings are stopped; see limits.md.
             grpc-keepalive-interval|duration|2h|EFFECTIVE|Time without activity after which the server pings a client; 0 turns pings off.
             grpc-keepalive-timeout|duration|20s|EFFECTIVE|Time after which the server closes a connection whose ping was not answered; 0 means never.
-            quota-backend-bytes|int|0|EFFECTIVE|Maximum size of the data. When it is exceeded, the member raises the alarm NOSPACE. 0 means 2 GiB, a negative value means no limit. With --storage memory the limit is at most two fifths of the heap.
+            quota-backend-bytes|int|0|RELOADABLE|Maximum size of the data. When it is exceeded, the member raises the alarm NOSPACE. 0 means 2 GiB, a negative value means no limit. With --storage memory the limit is at most two fifths of the heap.
             # HISTORY
             watch-progress-notify-interval|duration|10m|EFFECTIVE|Time between progress notifications of an idle watcher.
             compaction-batch-limit|int 1 2147483647|1000|EFFECTIVE|Maximum number of revisions that one compaction step removes.
             compaction-sleep-interval|duration|10ms|EFFECTIVE|Pause between compaction steps.
-            auto-compaction-mode|choice periodic/revision|periodic|EFFECTIVE|Whether auto-compaction-retention is a time (periodic) or a number of revisions (revision).
-            auto-compaction-retention|text|0|EFFECTIVE|History that automatic compaction keeps: in periodic mode a duration such as 10m or a number of hours, in revision mode a number of revisions. 0 turns it off.
+            auto-compaction-mode|choice periodic/revision|periodic|RELOADABLE|Whether auto-compaction-retention is a time (periodic) or a number of revisions (revision).
+            auto-compaction-retention|text|0|RELOADABLE|History that automatic compaction keeps: in periodic mode a duration such as 10m or a number of hours, in revision mode a number of revisions. 0 turns it off.
             corrupt-check-time|duration|0s|EFFECTIVE|Time between comparisons of the members' full data; 0 turns them off.
             compact-hash-check-time|duration|1m|EFFECTIVE|Time between comparisons of the members' hashes at compacted revisions.
-            warning-apply-duration|duration|100ms|EFFECTIVE|Logs a warning when applying an entry takes longer than this, at most once a minute.
-            warning-unary-request-duration|duration|300ms|EFFECTIVE|Logs a warning when a KV or lease request takes longer than this, at most once a minute.
+            warning-apply-duration|duration|100ms|RELOADABLE|Logs a warning when applying an entry takes longer than this, at most once a minute.
+            warning-unary-request-duration|duration|300ms|RELOADABLE|Logs a warning when a KV or lease request takes longer than this, at most once a minute.
             # HTTP
             enable-grpc-gateway|bool|true|EFFECTIVE|Serves the JSON gateway at /v3.
             cors|list|*|EFFECTIVE|Allowed origins for requests from browsers, separated by commas; * allows all.
@@ -94,7 +95,7 @@ final class ServingRows {
             metrics|choice basic/extensive|basic|EFFECTIVE|basic, or extensive to add a latency histogram for every gRPC method.
             enable-pprof|bool|false|EFFECTIVE|Serves thread dumps at /debug/threads and Flight Recorder recordings at /debug/jfr to the role root.
             # LOGGING
-            log-level|choice debug/info/warn/error/dpanic/panic/fatal|info|EFFECTIVE|Lowest level to log.
+            log-level|choice debug/info/warn/error/dpanic/panic/fatal|info|RELOADABLE|Lowest level to log.
             log-format|choice console/json|console|EFFECTIVE|console writes lines for people, json writes JSON with etcd's keys.
             log-outputs|list|default|EFFECTIVE|Where to write the log: stderr (the same as default), stdout or file paths, separated by commas.
             logger|choice zap|zap|ACCEPTED|Only zap is accepted. If it is given without log-format, log-format becomes json.

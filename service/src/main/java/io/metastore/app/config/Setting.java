@@ -39,4 +39,9 @@ public record Setting(
     public boolean isDefault(String canonical) {
         return canonical.isEmpty() || canonical.equals(type.canonical(defaultText));
     }
+
+    /** Whether it can change while the member runs. */
+    public boolean isReloadable() {
+        return status == SettingStatus.RELOADABLE;
+    }
 }

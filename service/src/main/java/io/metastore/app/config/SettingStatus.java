@@ -4,6 +4,8 @@ package io.metastore.app.config;
 public enum SettingStatus {
     /** The node behaves as the setting says. */
     EFFECTIVE("works"),
+    /** The same, and it can change while the member runs; see {@code CurrentConfig}. */
+    RELOADABLE("works, reloadable"),
     /** Accepted so that command lines written for etcd work; there is nothing here to set. */
     ACCEPTED("accepted, no effect"),
     /** Stops the start unless it has its default: ignoring it would harm data or secrets. */
@@ -20,5 +22,10 @@ public enum SettingStatus {
     /** A few words for tables and help. */
     public String title() {
         return title;
+    }
+
+    /** Whether the node behaves as the setting says. */
+    public boolean works() {
+        return this == EFFECTIVE || this == RELOADABLE;
     }
 }

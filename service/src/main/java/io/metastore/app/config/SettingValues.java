@@ -1,5 +1,6 @@
 package io.metastore.app.config;
 
+import io.metastore.text.GoDuration;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -67,5 +68,12 @@ public final class SettingValues {
     private static String defaultValue(String name) {
         Setting setting = SettingsTable.named(name);
         return setting.type().canonical(setting.defaultText());
+    }
+
+    /** The value as a user would write it. */
+    public String written(String name) {
+        return SettingsTable.named(name).type() instanceof ValueType.Span
+                ? GoDuration.text(Duration.parse(text(name)))
+                : text(name);
     }
 }

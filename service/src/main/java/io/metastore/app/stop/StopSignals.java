@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jboss.logging.Logger;
 import sun.misc.Signal;
+import sun.misc.SignalHandler;
 
 /**
  * Handles SIGTERM and SIGINT. The JVM would stop everything at once, and ignore a second signal.
@@ -31,6 +32,20 @@ public final class StopSignals {
         var signals = new StopSignals(stop);
         for (String name : List.of("TERM", "INT")) {
             Signal.handle(new Signal(name), signals::receive);
+        }
+    }
+
+    /**
+     * Lets SIGHUP run a task on its own thread, and not end the process.
+     *
+     * @return false if the signal is ignored, or the system has none
+     */
+    public static boolean replaceHangUp(Runnable task) {
+        try {
+            SignalHandler before = Signal.handle(new Signal("HUP"), signal -> task.run());
+            return !SignalHandler.SIG_IGN.equals(before);
+        } catch (IllegalArgumentException noSuchSignal) {
+            return false;
         }
     }
 

@@ -35,6 +35,8 @@ final class AuditedRequest {
                     "action",
                     "memberID",
                     "alarm",
+                    "log_level",
+                    "duration_millis",
                     "name",
                     "user",
                     "role",

@@ -1,6 +1,9 @@
 package io.metastore.node.access;
 
 import com.google.protobuf.Message;
+import io.metastore.api.admin.CheckOverridesRequest;
+import io.metastore.api.admin.LogLevelRequest;
+import io.metastore.api.admin.ReloadSettingsRequest;
 import io.metastore.api.admin.RevisionAtRequest;
 import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.api.admin.SpaceRequest;
@@ -46,6 +49,10 @@ public enum RequestKind {
                     Map.entry(UpgradeStatusRequest.class, STATUS),
                     Map.entry(TopRequest.class, STATUS),
                     Map.entry(AuthenticateRequest.class, STATUS),
+                    // They concern only this process, and help most when the cluster is in trouble.
+                    Map.entry(ReloadSettingsRequest.class, STATUS),
+                    Map.entry(CheckOverridesRequest.class, STATUS),
+                    Map.entry(LogLevelRequest.class, STATUS),
                     Map.entry(AuthStatusRequest.class, REPAIR),
                     Map.entry(AlarmRequest.class, REPAIR),
                     Map.entry(HashRequest.class, REPAIR),

@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  * NOSPACE, which blocks writes at all members until an operator clears it. Any thread.
  */
 final class Quota {
-    private final long bytesMax;
+    private volatile long bytesMax;
     private final LongSupplier sizeBytes;
     private final Alarms alarms;
 
@@ -29,13 +29,18 @@ final class Quota {
         return bytesMax;
     }
 
+    void setBytesMax(long bytes) {
+        bytesMax = bytes;
+    }
+
     /**
      * Raises the alarm if the state exceeds the quota. Writes of other members can cause that,
      * because each member checks only its own quota before it proposes.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the next check tries again
     void check() {
-        if (bytesMax >= 0 && sizeBytes.getAsLong() > bytesMax) {
+        long max = bytesMax;
+        if (max >= 0 && sizeBytes.getAsLong() > max) {
             alarms.raiseHere(AlarmType.NOSPACE);
         }
     }
@@ -46,7 +51,8 @@ final class Quota {
      * @param costBytes what it may add; a write that adds nothing always fits
      */
     boolean fits(long costBytes) {
-        return costBytes == 0 || bytesMax < 0 || sizeBytes.getAsLong() + costBytes < bytesMax;
+        long max = bytesMax;
+        return costBytes == 0 || max < 0 || sizeBytes.getAsLong() + costBytes < max;
     }
 
     /**

@@ -76,6 +76,10 @@ public final class SpaceGuards {
         return quota.bytesMax();
     }
 
+    public void setQuotaBytes(long bytes) {
+        quota.setBytesMax(bytes);
+    }
+
     public long stateBytes() {
         return stores.engine().sizeBytes();
     }

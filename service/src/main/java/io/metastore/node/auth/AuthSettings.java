@@ -14,4 +14,8 @@ public record AuthSettings(
         long tokenTtlMillis, int bcryptCost, @Nullable JwtSettings jwt, int waitingPasswordsMax) {
     /** The defaults of etcd. */
     public static final AuthSettings DEFAULT = new AuthSettings(300_000, 10, null, 100);
+
+    public AuthSettings withWaitingPasswordsMax(int max) {
+        return new AuthSettings(tokenTtlMillis, bcryptCost, jwt, max);
+    }
 }

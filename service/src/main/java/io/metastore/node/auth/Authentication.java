@@ -44,6 +44,10 @@ public final class Authentication {
         service = new AuthService(new AuthReader(users, headers), reads, proposals, passwords);
     }
 
+    public void setWaitingPasswordsMax(int max) {
+        turns.setPerClientMax(max);
+    }
+
     /** Passwords that wait to be checked or hashed. */
     public int passwordsWaiting() {
         return turns.waiting();

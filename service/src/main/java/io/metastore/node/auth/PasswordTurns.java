@@ -32,7 +32,7 @@ final class PasswordTurns {
     /** How long a wrong password counts. */
     private static final long MEMORY_NANOS = 60_000_000_000L;
 
-    private final int perClientMax;
+    private volatile int perClientMax;
     private final ScheduledExecutorService thread;
     private final LongSupplier nanoTime;
 
@@ -185,5 +185,9 @@ final class PasswordTurns {
         private long pauseNanos(long now) {
             return Math.max(0, lastEndNanos + pauseMillis * 1_000_000 - now);
         }
+    }
+
+    void setPerClientMax(int max) {
+        perClientMax = max;
     }
 }

@@ -16,11 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Restorer {
     private final KvService kv;
-    private final KvLimits limits;
 
-    public Restorer(KvService kv, KvLimits limits) {
+    public Restorer(KvService kv) {
         this.kv = kv;
-        this.limits = limits;
     }
 
     CompletionStage<Restored> write(Differences differences, Caller caller) {
@@ -50,6 +48,7 @@ public final class Restorer {
     /** As many differences as one transaction may contain, at least one. */
     private List<Difference> nextPart(List<Difference> left) {
         List<Difference> part = new ArrayList<>();
+        KvLimits limits = kv.limits();
         long bytes = 0;
         for (Difference difference : left) {
             bytes += difference.bytes();

@@ -31,7 +31,7 @@ public final class KvService {
     private final KvWriter writer;
     private final LinearizableReads reads;
     private final Admission admission;
-    private final KvLimits limits;
+    private volatile KvLimits limits;
 
     public KvService(
             KvReader reader,
@@ -43,6 +43,14 @@ public final class KvService {
         this.writer = writer;
         this.reads = reads;
         this.admission = admission;
+        this.limits = limits;
+    }
+
+    public KvLimits limits() {
+        return limits;
+    }
+
+    public void setLimits(KvLimits limits) {
         this.limits = limits;
     }
 

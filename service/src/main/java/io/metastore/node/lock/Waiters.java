@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the requests that wait for a lock or an election, and limits their number. Any thread. */
 public final class Waiters {
-    private final int max;
+    private volatile int max;
     private final AtomicInteger waiting = new AtomicInteger();
     private final LongAdder rejected = new LongAdder();
 
@@ -13,6 +13,10 @@ public final class Waiters {
      * @param max how many may wait at the same time; further ones are rejected
      */
     public Waiters(int max) {
+        this.max = max;
+    }
+
+    public void setMax(int max) {
         this.max = max;
     }
 

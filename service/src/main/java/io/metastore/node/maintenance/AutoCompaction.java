@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 final class AutoCompaction {
     private static final Logger LOG = Logger.getLogger(AutoCompaction.class);
 
-    private final CompactionSchedule schedule;
     private final LongSupplier revision;
     private final BooleanSupplier inCharge;
     private final Proposals proposals;
     private final TaskScheduler timer;
+
+    private AutoCompactionSettings settings;
+    private CompactionSchedule schedule;
 
     /** Whether a proposed compaction has no outcome yet. */
     private boolean underWay;
@@ -35,14 +37,33 @@ final class AutoCompaction {
         this.inCharge = inCharge;
         this.proposals = proposals;
         this.timer = timer;
+        this.settings = settings;
         this.schedule = CompactionSchedule.of(settings, nowMillis(), revision.getAsLong());
     }
 
     void start() {
-        timer.after(schedule.tickMillis(), this::tick);
+        if (settings.isOn()) {
+            CompactionSchedule ticking = schedule;
+            timer.after(ticking.tickMillis(), () -> tick(ticking));
+        }
     }
 
-    private void tick() {
+    /** Other settings begin anew, as after a start of the member. Any thread. */
+    void change(AutoCompactionSettings wanted) {
+        timer.execute(
+                () -> {
+                    if (!wanted.equals(settings)) {
+                        settings = wanted;
+                        schedule = CompactionSchedule.of(wanted, nowMillis(), revision.getAsLong());
+                        start();
+                    }
+                });
+    }
+
+    private void tick(CompactionSchedule ticking) {
+        if (!ticking.equals(schedule)) {
+            return;
+        }
         boolean leads = inCharge.getAsBoolean() && !underWay;
         schedule.tick(nowMillis(), revision.getAsLong(), leads).ifPresent(this::compact);
         start();

@@ -11,7 +11,6 @@ import java.util.function.BooleanSupplier;
  * removes what is behind it in the background. Any thread.
  */
 public final class Compaction {
-    private final CompactionSettings settings;
     private final CompactionRunner runner;
     private final AutoCompaction automatic;
 
@@ -24,7 +23,6 @@ public final class Compaction {
             BooleanSupplier inCharge,
             Proposals proposals,
             NodeEnvironment environment) {
-        this.settings = settings;
         runner =
                 new CompactionRunner(
                         keys, settings, environment.compaction(), environment.events()::failed);
@@ -39,10 +37,12 @@ public final class Compaction {
 
     /** Continues what the last run of the process left, and begins automatic compaction. */
     void start() {
-        if (settings.automatic().isOn()) {
-            automatic.start();
-        }
+        automatic.start();
         runner.wake();
+    }
+
+    public void setAutomatic(AutoCompactionSettings settings) {
+        automatic.change(settings);
     }
 
     /** The compact revision may have moved. */

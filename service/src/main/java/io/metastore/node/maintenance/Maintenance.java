@@ -18,9 +18,7 @@ public record Maintenance(
     public void start(TaskScheduler background) {
         background.every(DIRECTORY_TICK_MILLIS, directories::refresh);
         background.every(RevisionTimes.TICK_MILLIS, revisionTimes::sample);
-        if (quotaWarning.hasQuota()) {
-            background.every(QuotaWarning.TICK_MILLIS, quotaWarning::tick);
-        }
+        background.every(QuotaWarning.TICK_MILLIS, quotaWarning::tick);
         compaction.start();
     }
 }

@@ -35,7 +35,7 @@ public final class QuotaWarning {
     private record Measurement(int historyPercent, long removedVersions, long nanos) {}
 
     private final Engine engine;
-    private final long quotaBytes;
+    private final LongSupplier quota;
     private final LongSupplier removedVersions;
     private final NodeEnvironment environment;
     private final AtomicBoolean measuring = new AtomicBoolean();
@@ -46,22 +46,18 @@ public final class QuotaWarning {
     private long warnedNanos;
 
     /**
-     * @param quotaBytes negative for none
+     * @param quota in bytes; negative for none
      * @param removedVersions changes when compaction has removed something
      */
     public QuotaWarning(
             Engine engine,
-            long quotaBytes,
+            LongSupplier quota,
             LongSupplier removedVersions,
             NodeEnvironment environment) {
         this.engine = engine;
-        this.quotaBytes = quotaBytes;
+        this.quota = quota;
         this.removedVersions = removedVersions;
         this.environment = environment;
-    }
-
-    boolean hasQuota() {
-        return quotaBytes > 0;
     }
 
     /** How much of all versions, by size, a compaction can remove; empty unless it is known. */
@@ -80,12 +76,13 @@ public final class QuotaWarning {
         if (measuring.get()) {
             return;
         }
-        long percent = 100 * engine.sizeInUseBytes() / quotaBytes;
+        long quotaBytes = quota.getAsLong();
+        long percent = quotaBytes > 0 ? 100 * engine.sizeInUseBytes() / quotaBytes : 0;
         if (percent < ALL_CLEAR_PERCENT) {
             last = null;
         } else if (percent >= WARNING_PERCENT && isDue()) {
             measuring.set(true);
-            environment.executors().hashes().execute(this::measure);
+            environment.executors().hashes().execute(() -> measure(quotaBytes));
         }
     }
 
@@ -97,7 +94,7 @@ public final class QuotaWarning {
                 || (isOutdated(known) && now - known.nanos() >= PAUSE_NANOS);
     }
 
-    private void measure() {
+    private void measure(long quotaBytes) {
         try (Snapshot state = engine.snapshot()) {
             long removed = removedVersions.getAsLong();
             long all = valueBytes(state, Keyspace.HISTORY);
@@ -106,7 +103,7 @@ public final class QuotaWarning {
             long now = environment.nanoTime().getAsLong();
             if (last == null || now - warnedNanos >= REMINDER_NANOS) {
                 warnedNanos = now;
-                environment.events().happened(warning(percent));
+                environment.events().happened(warning(percent, quotaBytes));
             }
             last = new Measurement(percent, removed, now);
         } finally {
@@ -124,7 +121,7 @@ public final class QuotaWarning {
         return bytes;
     }
 
-    private LogLine warning(int historyPercent) {
+    private LogLine warning(int historyPercent, long quotaBytes) {
         long bytes = engine.sizeInUseBytes();
         String advice =
                 historyPercent < 10

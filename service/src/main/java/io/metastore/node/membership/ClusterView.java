@@ -126,7 +126,7 @@ public final class ClusterView {
         return leaderPriority;
     }
 
-    void setLeaderPriority(int priority) {
+    public void setLeaderPriority(int priority) {
         leaderPriority = priority;
     }
 

@@ -35,7 +35,7 @@ public final class LinearizableReads {
     private final TaskScheduler timer;
     private final NodeStats stats;
     private final long timeoutNanos;
-    private final int waitingMax;
+    private volatile int waitingMax;
 
     private final Object lock = new Object();
     private List<WaitingRead> waiting = new ArrayList<>();
@@ -60,6 +60,10 @@ public final class LinearizableReads {
         this.stats = stats;
         this.timeoutNanos = timeoutMillis * 1_000_000;
         this.waitingMax = waitingMax;
+    }
+
+    public void setWaitingMax(int max) {
+        waitingMax = max;
     }
 
     /**

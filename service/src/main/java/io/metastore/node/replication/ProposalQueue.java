@@ -25,12 +25,19 @@ final class ProposalQueue {
     private final Map<String, Deque<PendingCommand>> clients = new LinkedHashMap<>();
 
     private final LargeWrites largeWrites;
+    private volatile int commandsMax;
     private int size;
     private long bytes;
 
     ProposalQueue(ProposalLimits limits) {
         this.limits = limits;
+        this.commandsMax = limits.queuedCommandsMax();
         this.largeWrites = new LargeWrites(limits.largeBytesPerSecond());
+    }
+
+    /** Any thread. */
+    void setCommandsMax(int max) {
+        commandsMax = max;
     }
 
     int size() {
@@ -47,8 +54,7 @@ final class ProposalQueue {
      */
     boolean offer(PendingCommand command) {
         boolean full =
-                size >= limits.queuedCommandsMax()
-                        || bytes + command.encoded().length > limits.queuedBytesMax();
+                size >= commandsMax || bytes + command.encoded().length > limits.queuedBytesMax();
         if (full && clients.containsKey(command.client())) {
             return false;
         }

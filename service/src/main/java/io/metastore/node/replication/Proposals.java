@@ -318,4 +318,9 @@ public final class Proposals {
     private static CompletionStage<Message> refused(EtcdError error) {
         return CompletableFuture.failedFuture(error.exception());
     }
+
+    /** Changes how many commands may wait for a place in the log. */
+    public void setWaitingMax(int max) {
+        queue.setCommandsMax(max);
+    }
 }

@@ -20,7 +20,7 @@ public final class ApplyMeter {
 
     private final NodeStats stats;
     private final NodeEnvironment environment;
-    private final long slowNanos;
+    private volatile long slowNanos;
     private final SlowWork slow;
 
     /**
@@ -36,6 +36,12 @@ public final class ApplyMeter {
                         "requests wait for that: large transactions, or too little processor time",
                         slowNanos,
                         environment.nanoTime());
+    }
+
+    /** Any thread. */
+    public void setSlowNanos(long nanos) {
+        slowNanos = nanos;
+        slow.setExpectedNanos(nanos);
     }
 
     long nanoTime() {

@@ -5,7 +5,6 @@ import static org.eclipse.microprofile.openapi.annotations.enums.ParameterIn.QUE
 
 import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.api.etcdserverpb.DefragmentRequest;
-import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.node.Node;
 import io.metastore.node.access.RequestKind;
 import io.metastore.node.remote.RemoteMembers;
@@ -14,15 +13,11 @@ import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.problem.ProblemCode;
 import io.metastore.rest.resource.AtRevision;
 import io.metastore.rest.resource.Empty;
-import io.metastore.rest.routing.RestSettings;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
@@ -49,13 +44,11 @@ public final class MaintenanceResource {
     private final Node node;
     private final MemberNames names;
     private final RemoteMembers remote;
-    private final Map<String, String> changed;
 
-    public MaintenanceResource(Node node, RestSettings settings) {
+    public MaintenanceResource(Node node) {
         this.node = node;
         names = new MemberNames(node.services().cluster());
         remote = node.services().remoteMembers();
-        changed = new TreeMap<>(settings.changed());
     }
 
     @POST
@@ -131,18 +124,5 @@ public final class MaintenanceResource {
                     "is longer than this member remembers; it only knows the time since its start");
         }
         return Uni.createFrom().item(new PastRevision(revision.orElseThrow()));
-    }
-
-    /** No setting is a secret: passwords and keys are in files. */
-    @GET
-    @Path("/settings")
-    @Operation(
-            summary = "The settings of this member that do not have their defaults.",
-            description = "Only for the role root.")
-    public Uni<Map<String, String>> getSettings(@Context Call call) {
-        var request = StatusRequest.getDefaultInstance();
-        return uni(
-                call.caller()
-                        .administering(request, () -> CompletableFuture.completedFuture(changed)));
     }
 }

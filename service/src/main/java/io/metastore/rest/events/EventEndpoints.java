@@ -44,7 +44,7 @@ public final class EventEndpoints {
                 EventStream.begin(exchange, exchange.revision()).end();
                 return;
             }
-            if (streams.incrementAndGet() > limits.streamsMax()) {
+            if (streams.incrementAndGet() > limits.streamsMax().getAsInt()) {
                 streams.decrementAndGet();
                 throw EtcdError.TOO_MANY_REQUESTS.exception();
             }

@@ -1,5 +1,7 @@
 package io.metastore.rest.events;
 
+import java.util.function.IntSupplier;
+
 /**
  * Limits and times of event streams.
  *
@@ -9,9 +11,9 @@ package io.metastore.rest.events;
  * @param quietPerProgress after how many of these times without events a client learns how far it
  *     is. Otherwise it might resume at a revision that has been compacted
  */
-public record EventLimits(int streamsMax, long keepAliveMillis, int quietPerProgress) {
+public record EventLimits(IntSupplier streamsMax, long keepAliveMillis, int quietPerProgress) {
     /** The usual times. */
-    public static EventLimits of(int streamsMax) {
+    public static EventLimits of(IntSupplier streamsMax) {
         return new EventLimits(streamsMax, 10_000, 6);
     }
 }

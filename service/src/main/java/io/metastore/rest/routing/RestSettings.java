@@ -1,7 +1,7 @@
 package io.metastore.rest.routing;
 
-import java.util.Map;
 import java.util.Set;
+import java.util.function.IntSupplier;
 
 /**
  * The settings of the REST interface.
@@ -12,19 +12,16 @@ import java.util.Set;
  * @param requestBytesMax the largest request that the node takes
  * @param eventStreamsMax clients that may receive events at the same time
  * @param storeAtRoot whether the paths of {@code /store} exist at the root, too
- * @param changed the settings of the member that are not the defaults, by name
  */
 public record RestSettings(
         Set<String> corsOrigins,
         Set<String> hosts,
         boolean certificateUsers,
         int requestBytesMax,
-        int eventStreamsMax,
-        boolean storeAtRoot,
-        Map<String, String> changed) {
+        IntSupplier eventStreamsMax,
+        boolean storeAtRoot) {
     public RestSettings {
         corsOrigins = Set.copyOf(corsOrigins);
         hosts = Set.copyOf(hosts);
-        changed = Map.copyOf(changed);
     }
 }

@@ -22,6 +22,8 @@ final class ConfigurationPage {
             4. Environment variables `METASTORE_<NAME>`, with underscores instead of dashes.
             5. Environment variables `ETCD_<NAME>`, for the settings that etcd has too.
 
+            An [override file](#the-override-file) comes before all of them.
+
             An empty value counts as not set. The server exits with code 2 if it finds an unknown flag, an unknown
             `METASTORE_*` variable or an invalid value. For an unknown `ETCD_*` variable or an unknown key in the file it
             only logs a warning. It ignores the variables that Kubernetes sets for services named `metastore` or `etcd`.
@@ -38,6 +40,45 @@ final class ConfigurationPage {
             | True or false | Also `yes`, `no`, `on` and `off` |
             | Whole number | Also `1_000`, `0x10` and `8.589934592e+09`. A leading zero means octal, as in etcd |
             | Duration | With a unit, such as `30s`. A number alone is nanoseconds, as in etcd. MetaStore's own settings reject such a number from 1 to 999999, because `shutdown-timeout: 30` is not meant as 30 nanoseconds |
+
+            ## Change settings without a restart
+
+            Edit the configuration file, and let the member read it again:
+
+            ```console
+            $ metastore settings reload --cluster
+            http://10.0.0.1:2379 has read /etc/metastore/metastore.yaml
+              changed quota-backend-bytes from 0 to 8589934592
+              snapshot-count needs a restart
+            ```
+
+            SIGHUP, `systemctl reload metastore` and `POST /api/v1/settings/reload` do the same for one member. The [log](log.md) has
+            the result. With authentication, the command and the request need the role root. A member without a file says so,
+            and keeps running.
+
+            - The settings that are marked "reloadable" [below](#all-settings) change at once. The others keep their values until the
+              next start. `GET /api/v1/settings` shows the values in effect.
+            - If anything in the file is invalid, nothing changes, and the error names the setting or the line. Correct the file: the
+              member would not start with it. A reload also refuses to lower the quota below the size of the data.
+            - A lower limit rejects new connections, calls and watchers. It ends none that exist.
+            - A larger quota does not clear the alarm NOSPACE. Run `metastore alarm disarm` when all members have it.
+            - A new retention counts from the reload, as it does from a start: with `1h`, the next compaction is an hour later.
+
+            | Metric | Meaning |
+            |---|---|
+            | `metastore_settings_last_reload_successful` | 0 if the last reload has rejected the files, and otherwise 1 |
+            | `metastore_settings_needing_restart` | How many settings the last successful reload could not change |
+
+            [`metastore log-level`](cli.md#change-settings) changes the log level for some time, and needs no file.
+
+            ### The override file
+
+            A configuration file replaces all flags. To keep the flags and still change some settings, start the member with
+            `--override-file`. The file has the same format, but only reloadable settings, and they override all other sources. The
+            value `""` stands for the default. A missing file counts as empty.
+
+            The member reloads by itself within two seconds after the file has changed. If it has a configuration file too, it then
+            reads both.
 
             ## Short forms
 

@@ -57,7 +57,7 @@ class SettingsTableTest {
 
     /** Settings that the command line replaces by others. */
     private static final Set<String> EXPANDED_BEFORE =
-            Set.of("config-file", "id", "cluster", "port", "grpc-addr");
+            Set.of("config-file", "override-file", "id", "cluster", "port", "grpc-addr");
 
     static Stream<String> etcdFlags() {
         return Arrays.stream(ETCD_FLAGS.trim().split("\\s+"));
@@ -107,7 +107,7 @@ class SettingsTableTest {
         assertThat(read)
                 .containsAll(
                         SettingsTable.all().stream()
-                                .filter(row -> row.status() == SettingStatus.EFFECTIVE)
+                                .filter(row -> row.status().works())
                                 .map(Setting::name)
                                 .filter(name -> !EXPANDED_BEFORE.contains(name))
                                 .toList());

@@ -70,7 +70,7 @@ final class BrowseFixture {
                         new StateReader(
                                 member.store, reads, new ResponseBuilder(memory, browsing), guard),
                         member.store.history(),
-                        new Restorer(kv(memory, guard, reads, limits), limits),
+                        new Restorer(kv(memory, guard, reads, limits)),
                         member.timer::nanoTime);
     }
 

@@ -70,19 +70,40 @@ final class AutoCompactionTest {
         assertThat(member.store.compactRevision()).isEqualTo(5);
     }
 
+    @Test
+    void other_settings_begin_anew_and_the_old_ones_end() {
+        AutoCompaction compaction = start(new AutoCompactionSettings(Mode.PERIODIC, 1_000));
+        member.lead(1);
+        putFiveTimes();
+        int sent = member.sent.size();
+
+        compaction.change(new AutoCompactionSettings(Mode.PERIODIC, 0));
+        member.timer.passMillis(FIVE_MINUTES);
+        compaction.change(new AutoCompactionSettings(Mode.PERIODIC, 10_000));
+        member.timer.passMillis(9_000);
+        assertThat(member.sent).hasSize(sent);
+
+        compaction.change(new AutoCompactionSettings(Mode.PERIODIC, 10_000));
+        member.timer.passMillis(1_000);
+        member.applySent();
+        assertThat(member.store.compactRevision()).isEqualTo(6);
+    }
+
     private void putFiveTimes() {
         for (int i = 0; i < 5; i++) {
             member.carryOut(put("key", 0));
         }
     }
 
-    private void start(AutoCompactionSettings settings) {
-        new AutoCompaction(
+    private AutoCompaction start(AutoCompactionSettings settings) {
+        var compaction =
+                new AutoCompaction(
                         settings,
                         member.store::revision,
                         member.leadership::isSelf,
                         member.proposals,
-                        member.timer.scheduler())
-                .start();
+                        member.timer.scheduler());
+        compaction.start();
+        return compaction;
     }
 }

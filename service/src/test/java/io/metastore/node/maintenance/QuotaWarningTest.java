@@ -19,7 +19,7 @@ final class QuotaWarningTest {
     private final QuotaWarning warning =
             new QuotaWarning(
                     fixture.engine,
-                    QUOTA_BYTES,
+                    () -> QUOTA_BYTES,
                     () -> removedVersions,
                     fixture.environment.environment());
     private int puts;

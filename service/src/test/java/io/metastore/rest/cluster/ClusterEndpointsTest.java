@@ -69,6 +69,12 @@ final class ClusterEndpointsTest {
     }
 
     @Test
+    void a_reload_names_its_files_and_what_has_changed() throws Exception {
+        var response = REST.send("POST", "/api/v1/settings/reload", "");
+        assertThat(response.body()).contains("\"files\":[\"m1.yaml\"],\"changed\":[]");
+    }
+
+    @Test
     void requests_for_other_members_are_passed_on() throws Exception {
         String space = "/api/v1/defragmentation?member=";
         assertThat(REST.send("POST", space + "m1", "").statusCode()).isEqualTo(200);

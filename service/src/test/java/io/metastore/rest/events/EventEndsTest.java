@@ -49,7 +49,7 @@ final class EventEndsTest {
 
     @Test
     void a_quiet_client_learns_how_far_the_store_is() throws Exception {
-        try (HttpFixture http = serve(REST.node(), new EventLimits(10, 10, 2));
+        try (HttpFixture http = serve(REST.node(), new EventLimits(() -> 10, 10, 2));
                 Stream<String> lines = lines(http)) {
             Iterator<String> next = lines.iterator();
             skipTo(next, line -> line.startsWith("id: "));
@@ -68,7 +68,7 @@ final class EventEndsTest {
 
     @Test
     void more_clients_than_the_limit_are_refused() throws Exception {
-        try (HttpFixture http = serve(REST.node(), new EventLimits(1, 10_000, 6));
+        try (HttpFixture http = serve(REST.node(), new EventLimits(() -> 1, 10_000, 6));
                 Stream<String> first = lines(http)) {
             assertThat(first.iterator().next()).startsWith("retry: ");
 
@@ -81,7 +81,7 @@ final class EventEndsTest {
 
     @Test
     void an_event_source_is_told_to_come_back_unless_that_cannot_help() throws Exception {
-        try (HttpFixture http = serve(REST.node(), new EventLimits(0, 10_000, 6))) {
+        try (HttpFixture http = serve(REST.node(), new EventLimits(() -> 0, 10_000, 6))) {
             HttpResponse<String> later = http.send(asEventSource(http, "7"));
 
             assertThat(later.statusCode()).isEqualTo(200);
@@ -102,7 +102,7 @@ final class EventEndsTest {
     @Test
     void clients_of_a_member_that_stops_come_back_at_different_times() throws Exception {
         try (SoloMember member = new SoloMember();
-                HttpFixture http = serve(member.node(), EventLimits.of(1));
+                HttpFixture http = serve(member.node(), EventLimits.of(() -> 1));
                 Stream<String> lines = lines(http)) {
             member.node().watches().close();
 

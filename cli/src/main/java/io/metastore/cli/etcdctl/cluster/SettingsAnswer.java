@@ -1,0 +1,86 @@
+package io.metastore.cli.etcdctl.cluster;
+
+import com.google.protobuf.Message;
+import io.metastore.api.admin.ChangedSetting;
+import io.metastore.api.admin.LogLevelResponse;
+import io.metastore.api.admin.ReloadSettingsResponse;
+import io.metastore.cli.etcdctl.output.Answer;
+import io.metastore.cli.etcdctl.output.GoJson;
+import io.metastore.cli.etcdctl.output.Lines;
+import io.metastore.log.ControlCharacters;
+import io.metastore.text.GoDuration;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What members say about their settings. In JSON, the names are those of the HTTP interface. */
+record SettingsAnswer(List<Report> reports) implements Answer {
+    /** The response of one member, for people and for programs. */
+    record Report(List<String> lines, Map<String, Object> fields) {}
+
+    static Report report(String endpoint, ReloadSettingsResponse response) {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "%s has read %s"
+                        .formatted(endpoint, String.join(" and ", response.getFilesList())));
+        List<Map<String, String>> changed = new ArrayList<>();
+        for (ChangedSetting each : response.getChangedList()) {
+            lines.add(
+                    "  changed %s from %s to %s"
+                            .formatted(each.getName(), each.getPrevious(), each.getValue()));
+            Map<String, String> change = new LinkedHashMap<>();
+            change.put("name", each.getName());
+            change.put("previous", each.getPrevious());
+            change.put("value", each.getValue());
+            changed.add(change);
+        }
+        if (changed.isEmpty()) {
+            lines.add("  nothing has changed");
+        }
+        response.getNeedRestartList().forEach(name -> lines.add("  " + name + " needs a restart"));
+        response.getWarningsList().forEach(warning -> lines.add("  warning: " + warning));
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("endpoint", endpoint);
+        fields.put("files", response.getFilesList());
+        fields.put("changed", changed);
+        fields.put("needRestart", response.getNeedRestartList());
+        fields.put("warnings", response.getWarningsList());
+        return new Report(lines, fields);
+    }
+
+    static Report report(String endpoint, LogLevelResponse response) {
+        long seconds = (response.getRemainingMillis() + 999) / 1000;
+        String until =
+                seconds == 0
+                        ? ""
+                        : " for %s, then %s"
+                                .formatted(
+                                        GoDuration.text(Duration.ofSeconds(seconds)),
+                                        response.getConfigured());
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("endpoint", endpoint);
+        fields.put("level", response.getLogLevel());
+        fields.put("configured", response.getConfigured());
+        fields.put("remainingSeconds", seconds);
+        return new Report(List.of(endpoint + ": " + response.getLogLevel() + until), fields);
+    }
+
+    @Override
+    public Message message() {
+        throw Answer.unsupported("protobuf");
+    }
+
+    @Override
+    public void simple(Lines lines) {
+        reports.stream()
+                .flatMap(report -> report.lines().stream())
+                .forEach(line -> lines.line(ControlCharacters.escaped(line)));
+    }
+
+    @Override
+    public String json(boolean hex) {
+        return GoJson.readableLine(reports.stream().map(Report::fields).toList());
+    }
+}

@@ -1,0 +1,134 @@
+package io.metastore.cli.etcdctl.cluster;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.EtcdError;
+import io.metastore.api.admin.LogLevelRequest;
+import io.metastore.api.admin.ReloadSettingsRequest;
+import io.metastore.api.admin.SettingsGrpc;
+import io.metastore.api.admin.SettingsGrpc.SettingsBlockingStub;
+import io.metastore.cli.etcdctl.command.Client;
+import io.metastore.cli.etcdctl.command.Command;
+import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.command.RpcErrors;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
+import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.log.ControlCharacters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/** Changes settings of running members, one member after the other. */
+public final class SettingsCommands {
+    private static final String RELOAD =
+            """
+            Each member reads its own --config-file and --override-file, as after SIGHUP. It changes the settings that
+            "metastore server --help" marks as reloadable, and names the others, which need a restart. An invalid file
+            changes nothing at its member. Works without a majority. With authentication, it needs the role root.""";
+
+    private static final String LEVEL =
+            """
+            The levels are debug, info, warn and error. When the time is over, or the member restarts, it returns to its
+            setting log-level. To return earlier, name that level. At level debug, a member logs a line for each request,
+            but no values, passwords or tokens. Works without a majority. With authentication, it needs the role root.""";
+
+    private SettingsCommands() {}
+
+    public static Command settings() {
+        return Command.group(
+                "settings",
+                "Changes settings of members without a restart.",
+                Command.of(
+                                "reload",
+                                "",
+                                "Lets members read their configuration files again.",
+                                SettingsCommands::reload)
+                        .explained(RELOAD)
+                        .with(Members.CLUSTER)
+                        .examples("settings reload", "settings reload --cluster -w json"));
+    }
+
+    public static Command logLevel() {
+        return Command.of(
+                        "log-level",
+                        "[level]",
+                        "Shows the log level of members, or changes it for some time.",
+                        SettingsCommands::changeLevel)
+                .explained(LEVEL)
+                .with(
+                        Members.CLUSTER,
+                        Flag.duration("for", "10m", "How long the level lasts, at most 24h."))
+                .examples("log-level --cluster", "log-level debug --for 10m", "log-level info");
+    }
+
+    private static int reload(Invocation call) {
+        var unused =
+                call.arguments()
+                        .words(
+                                count -> count == 0,
+                                "settings reload takes no arguments; each member reads its own file");
+        var request = ReloadSettingsRequest.getDefaultInstance();
+        return atEach(
+                call,
+                (endpoint, member) ->
+                        SettingsAnswer.report(endpoint, member.reloadSettings(request)));
+    }
+
+    private static int changeLevel(Invocation call) {
+        List<String> words =
+                call.arguments()
+                        .words(
+                                count -> count <= 1,
+                                "log-level takes one level, as in: log-level debug --for 10m");
+        String level = String.join("", words);
+        if (level.isEmpty() && call.arguments().isGiven("for")) {
+            throw CommandFailure.arguments("--for needs a level, as in: log-level debug --for 10m");
+        }
+        var request =
+                LogLevelRequest.newBuilder()
+                        .setLogLevel(level)
+                        .setDurationMillis(call.arguments().duration("for").toMillis())
+                        .build();
+        return atEach(
+                call,
+                (endpoint, member) -> SettingsAnswer.report(endpoint, member.logLevel(request)));
+    }
+
+    /** A member that fails does not keep the others from their turn. */
+    private static int atEach(
+            Invocation call,
+            BiFunction<String, SettingsBlockingStub, SettingsAnswer.Report> request) {
+        call.output().requireOneOf("simple", "json");
+        Members members = Members.chosen(call);
+        List<SettingsAnswer.Report> reports = new ArrayList<>();
+        for (String endpoint : members.endpoints()) {
+            try (Client member = call.connectTo(endpoint)) {
+                reports.add(request.apply(endpoint, member.stub(SettingsGrpc::newBlockingStub)));
+            } catch (StatusRuntimeException | CommandFailure | ToolFailure e) {
+                call.terminal().note(ControlCharacters.escaped(endpoint + ": " + reason(e)));
+            }
+        }
+        call.print(new SettingsAnswer(reports));
+        return members.exitCode(
+                reports.size() == members.endpoints().size() ? ExitCodes.OK : ExitCodes.ERROR);
+    }
+
+    private static String reason(RuntimeException failure) {
+        if (!(failure instanceof StatusRuntimeException refusal)) {
+            return String.valueOf(failure.getMessage());
+        }
+        String description = String.valueOf(refusal.getStatus().getDescription());
+        if (description.equals(EtcdError.PERMISSION_DENIED.message())
+                || description.equals(EtcdError.USER_EMPTY.message())) {
+            return description + "; use --user with a user that has the role root";
+        }
+        if (refusal.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+            return "this is etcd, or an older MetaStore that changes settings only with a restart";
+        }
+        return refusal.getStatus().getCode() == Status.Code.FAILED_PRECONDITION
+                ? description
+                : RpcErrors.message(refusal);
+    }
+}

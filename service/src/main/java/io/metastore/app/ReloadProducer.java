@@ -1,0 +1,84 @@
+package io.metastore.app;
+
+import io.metastore.app.config.CurrentConfig;
+import io.metastore.app.config.NodeConfig;
+import io.metastore.app.config.SettingException;
+import io.metastore.app.metrics.ReloadMetrics;
+import io.metastore.app.reload.LogLevel;
+import io.metastore.app.reload.Reloads;
+import io.metastore.connection.ClientConnections;
+import io.metastore.log.LogOutputs;
+import io.metastore.node.Node;
+import io.metastore.node.SettingsChange;
+import io.metastore.node.settings.SettingsService;
+import io.micrometer.core.instrument.MeterRegistry;
+import jakarta.enterprise.inject.Disposes;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+
+/** Makes what changes the settings of the running member. */
+@Singleton
+final class ReloadProducer {
+    @Produces
+    @Singleton
+    CurrentConfig current(NodeConfig started) {
+        return new CurrentConfig(started);
+    }
+
+    @Produces
+    @Singleton
+    Reloads reloads(
+            CurrentConfig current, Node node, ClientConnections clients, MeterRegistry registry) {
+        current.follow(config -> clients.setLimits(config.connections()));
+        current.follow(
+                config ->
+                        SettingsChange.apply(
+                                node, NodeSettingsMapping.from(config, node.identity(), false)));
+        // The thread starts with its first task, so most members never have it.
+        var thread = new ScheduledThreadPoolExecutor(1, ReloadProducer::daemon);
+        thread.setRemoveOnCancelPolicy(true);
+        var reloads =
+                new Reloads(
+                        current,
+                        NodeApplication.files(),
+                        new LogLevel(current.get().logging().level(), LogOutputs::setLevel, thread),
+                        next -> reviewQuota(current.get(), next, node.space().stateBytes()),
+                        thread);
+        ReloadMetrics.register(registry, reloads::hasSucceeded, reloads::needingRestart);
+        return reloads;
+    }
+
+    private static Thread daemon(Runnable task) {
+        var thread = new Thread(task, "metastore-reload");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** A lost digit must not stop the writes of the whole cluster. */
+    static List<String> reviewQuota(NodeConfig running, NodeConfig next, long dataBytes) {
+        long before = NodeSettingsMapping.quotaBytes(running);
+        long after = NodeSettingsMapping.quotaBytes(next);
+        if (after >= 0 && after <= dataBytes && (before < 0 || after < before)) {
+            throw new SettingException(
+                    ("quota-backend-bytes: the data already takes %d bytes, so a quota of %d would"
+                                    + " stop all writes; compact and defragment first")
+                            .formatted(dataBytes, after));
+        }
+        String name = "quota-backend-bytes";
+        return running.values().whole(name) == next.values().whole(name)
+                ? List.of()
+                : NodeSettingsMapping.quotaReduction(next).stream().toList();
+    }
+
+    void close(@Disposes Reloads reloads) {
+        reloads.close();
+    }
+
+    @Produces
+    @Singleton
+    SettingsService service(Reloads reloads) {
+        return new SettingsService(reloads);
+    }
+}

@@ -1,0 +1,242 @@
+package io.metastore.app.reload;
+
+import io.metastore.api.admin.LogLevelRequest;
+import io.metastore.api.admin.LogLevelResponse;
+import io.metastore.api.admin.ReloadSettingsResponse;
+import io.metastore.app.config.CurrentConfig;
+import io.metastore.app.config.NodeConfig;
+import io.metastore.app.config.NodeConfigMapping;
+import io.metastore.app.config.Setting;
+import io.metastore.app.config.SettingException;
+import io.metastore.app.config.SettingValues;
+import io.metastore.app.config.SettingsTable;
+import io.metastore.log.LogLine;
+import io.metastore.node.settings.RunningSettings;
+import io.metastore.node.settings.SettingsRejectedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the settings again, and puts the reloadable ones into effect: all of them, or none if
+ * anything is invalid. Any thread; the work is done on one of its own, because files can be slow.
+ */
+public final class Reloads implements RunningSettings, AutoCloseable {
+    private static final Logger LOG = Logger.getLogger(Reloads.class);
+
+    private record Plan(NodeConfig config, ReloadSettingsResponse response) {}
+
+    private final CurrentConfig current;
+    private final SettingsFiles files;
+    private final LogLevel level;
+    private final Function<NodeConfig, List<String>> review;
+    private final ScheduledExecutorService thread;
+    private volatile boolean succeeded = true;
+    private volatile int needingRestart;
+
+    /**
+     * @param review compares new settings with the state of the member; returns warnings, or throws
+     *     {@link SettingException}
+     */
+    public Reloads(
+            CurrentConfig current,
+            SettingsFiles files,
+            LogLevel level,
+            Function<NodeConfig, List<String>> review,
+            ScheduledExecutorService thread) {
+        this.current = current;
+        this.files = files;
+        this.level = level;
+        this.review = review;
+        this.thread = thread;
+    }
+
+    /** Begins to follow the override file. */
+    @SuppressWarnings("FutureReturnValueIgnored") // it ends with the thread
+    public void start() {
+        Path file = files.overrideFile();
+        if (file != null) {
+            var watch = new FileWatch(file, () -> reloadOrLog(true));
+            thread.scheduleWithFixedDelay(
+                    watch::tick, 0, FileWatch.TICK_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    @Override
+    public Map<String, String> changed() {
+        Map<String, String> changed = new TreeMap<>(current.get().changed());
+        Setting setting = SettingsTable.named("log-level");
+        String inEffect = level.describe().getLogLevel();
+        changed.compute(
+                setting.name(), (name, old) -> setting.isDefault(inEffect) ? null : inEffect);
+        return changed;
+    }
+
+    @Override
+    public LogLevelResponse logLevel(LogLevelRequest request) {
+        if (!request.getLogLevel().isEmpty()) {
+            level.change(request.getLogLevel(), Duration.ofMillis(request.getDurationMillis()));
+        }
+        return level.describe();
+    }
+
+    @Override
+    public CompletionStage<ReloadSettingsResponse> reload() {
+        return CompletableFuture.supplyAsync(() -> reloadNow(false), thread);
+    }
+
+    /** For a signal, whose sender finds the result in the log. */
+    public void reloadUnasked() {
+        if (!thread.isShutdown()) {
+            thread.execute(() -> reloadOrLog(false));
+        }
+    }
+
+    private void reloadOrLog(boolean onlyNews) {
+        try {
+            reloadNow(onlyNews);
+        } catch (SettingsRejectedException logged) {
+            // The log has the reason, and nobody waits for it.
+        } catch (RuntimeException e) {
+            LOG.error("unexpected failure of a reload", e);
+        }
+    }
+
+    @Override
+    public CompletionStage<?> check(Map<String, String> overrides) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    if (files.overrideFile() == null) {
+                        throw new SettingsRejectedException("this member has no override-file");
+                    }
+                    try {
+                        return plan(overrides);
+                    } catch (SettingException invalid) {
+                        throw new SettingsRejectedException(String.valueOf(invalid.getMessage()));
+                    }
+                },
+                thread);
+    }
+
+    /**
+     * @param onlyNews whether a reload that finds nothing stays out of the log
+     */
+    private ReloadSettingsResponse reloadNow(boolean onlyNews) {
+        if (files.names().isEmpty()) {
+            throw rejected(
+                    "there is no file to read, because this member was started without"
+                            + " --config-file and --override-file");
+        }
+        boolean failedBefore = !succeeded;
+        Plan plan;
+        try {
+            plan = plan(null);
+        } catch (RuntimeException invalid) {
+            succeeded = false;
+            throw invalid instanceof SettingException ? rejected(invalid.getMessage()) : invalid;
+        }
+        ReloadSettingsResponse response = plan.response();
+        succeeded = true;
+        needingRestart = response.getNeedRestartCount();
+        current.set(plan.config());
+        if (!onlyNews || failedBefore || response.getChangedCount() > 0) {
+            level.configure(plan.config().logging().level(), line(response));
+        }
+        if (needingRestart > 0) {
+            LOG.warn(
+                    "these settings change only with a restart: "
+                            + String.join(", ", response.getNeedRestartList()));
+        }
+        response.getWarningsList().forEach(LOG::warn);
+        return response;
+    }
+
+    private static SettingsRejectedException rejected(@Nullable String reason) {
+        String message = "the settings stay as they are: " + reason;
+        LOG.warn(message);
+        return new SettingsRejectedException(message);
+    }
+
+    private Plan plan(@Nullable Map<String, String> overrides) {
+        Path file = files.configFile();
+        // A pipe would block, or be empty and so reset all settings.
+        if (file != null && Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new SettingException(
+                    "config-file: %s is no regular file, so it cannot be read again"
+                            .formatted(file));
+        }
+        SettingsFiles.Reading read = files.reader().read(overrides);
+        NodeConfig next = NodeConfigMapping.reloaded(current.get(), read.config());
+        var response =
+                differences(current.get().values(), read.config().values())
+                        .addAllFiles(files.names());
+        read.warnings().stream()
+                .filter(warning -> !files.warningsAtStart().contains(warning))
+                .forEach(response::addWarnings);
+        return new Plan(next, response.addAllWarnings(review.apply(next)).build());
+    }
+
+    /** Only reloadable settings show their values, which are numbers and fixed words. */
+    private static ReloadSettingsResponse.Builder differences(
+            SettingValues old, SettingValues read) {
+        var response = ReloadSettingsResponse.newBuilder();
+        for (Setting setting : SettingsTable.all()) {
+            String name = setting.name();
+            if (!setting.status().works() || old.given(name).equals(read.given(name))) {
+                continue;
+            }
+            if (setting.isReloadable()) {
+                response.addChangedBuilder()
+                        .setName(name)
+                        .setPrevious(old.written(name))
+                        .setValue(read.written(name));
+            } else {
+                response.addNeedRestart(name);
+            }
+        }
+        return response;
+    }
+
+    private static LogLine line(ReloadSettingsResponse response) {
+        String changes =
+                response.getChangedList().stream()
+                        .map(
+                                each ->
+                                        "%s from %s to %s"
+                                                .formatted(
+                                                        each.getName(),
+                                                        each.getPrevious(),
+                                                        each.getValue()))
+                        .collect(Collectors.joining(", "));
+        return LogLine.info(
+                        "reloaded the settings: "
+                                + (changes.isEmpty() ? "nothing has changed" : changes))
+                .detail("files", response.getFilesList());
+    }
+
+    /** Whether the last reload has accepted the files; true before the first one. */
+    public boolean hasSucceeded() {
+        return succeeded;
+    }
+
+    /** How many settings the last successful reload could not change. */
+    public int needingRestart() {
+        return needingRestart;
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}
