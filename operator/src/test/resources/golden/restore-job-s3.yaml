@@ -32,6 +32,7 @@ spec:
         - "restore"
         - "s3://backups/team/large/monday.db"
         - "--data-dir=/var/lib/metastore/data"
+        - "--storage=memory"
         - "--name=small-0"
         - "--initial-cluster=small-0=http://small-0.small-peers.team.svc:2380"
         - "--initial-advertise-peer-urls=http://small-0.small-peers.team.svc:2380"

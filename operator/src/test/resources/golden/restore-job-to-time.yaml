@@ -32,6 +32,7 @@ spec:
         - "restore"
         - "/backup/old-continuous"
         - "--data-dir=/var/lib/metastore/data"
+        - "--storage=memory"
         - "--name=secure-0"
         - "--initial-cluster=secure-0=https://secure-0.secure-peers.team.svc:2380"
         - "--initial-advertise-peer-urls=https://secure-0.secure-peers.team.svc:2380"

@@ -35,6 +35,7 @@ spec:
         - "restore"
         - "/backup/monday.db"
         - "--data-dir=/var/lib/metastore/data"
+        - "--storage=rocksdb"
         - "--name=large-0"
         - "--initial-cluster=large-0=http://large-0.large-peers.team.svc:2380"
         - "--initial-advertise-peer-urls=http://large-0.large-peers.team.svc:2380"

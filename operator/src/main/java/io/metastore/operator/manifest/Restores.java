@@ -26,6 +26,8 @@ public final class Restores {
                                 "restore",
                                 access.address(),
                                 "--data-dir=" + MemberContainer.DATA_DIRECTORY,
+                                "--storage="
+                                        + cluster.getSpec().storageOrDefault().engineOrDefault(),
                                 "--name=" + names.pod(0),
                                 "--initial-cluster=%s=%s".formatted(names.pod(0), names.peerUrl(0)),
                                 "--initial-advertise-peer-urls=" + names.peerUrl(0),
