@@ -112,7 +112,9 @@ class Sites:
     def switch(self, stop_etcd: Callable[[], None] | None = None) -> None:
         """Runs `standby switch`. If the source is etcd, its members end when the command asks for that."""
         said = []
-        with subprocess.Popen([*self.command("switch"), "--yes"], env=self.target.environment, stdin=subprocess.DEVNULL,
+        # A relay accepts connections even when the member behind it has ended.
+        flags = ["--yes"] if self.link == list(self.source.endpoints()) else ["--yes", "--source-stopped"]
+        with subprocess.Popen([*self.command("switch"), *flags], env=self.target.environment, stdin=subprocess.DEVNULL,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as process:
             watchdog = threading.Timer(PATIENCE_SECONDS, process.kill)
             watchdog.start()

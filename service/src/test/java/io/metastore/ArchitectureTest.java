@@ -141,7 +141,7 @@ final class ArchitectureTest {
                     .whereLayer("alarm")
                     .mayOnlyBeAccessedByLayers("node", "apply", "backup", "migration", "continuous")
                     .whereLayer("standby")
-                    .mayOnlyBeAccessedByLayers("node", "apply")
+                    .mayOnlyBeAccessedByLayers("node", "apply", "datadir")
                     .whereLayer("level")
                     .mayOnlyBeAccessedByLayers(
                             "cli", "app", "node", "apply", "member", "datadir", "raft.jraft")

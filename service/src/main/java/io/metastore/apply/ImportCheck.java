@@ -15,6 +15,7 @@ import io.metastore.feed.GrantedLease;
 import io.metastore.feed.HistoryRow;
 import io.metastore.feed.ImportStep;
 import io.metastore.mvcc.WriteTxn;
+import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.mvcc.row.MetaRows;
@@ -144,7 +145,13 @@ final class ImportCheck {
                 "the rows of the history are out of order");
         try {
             var unused = KeyMetadata.parse(row.getValue().toByteArray());
-            Records.parse(row.getValue().asReadOnlyByteBuffer());
+            KeyValue record = Records.parse(row.getValue().asReadOnlyByteBuffer());
+            // An empty row marks a jump of the revision.
+            require(
+                    row.getValue().isEmpty()
+                            || HistoryKey.kind(key) == ChangeKind.TOMBSTONE
+                            || record.getModRevision() == HistoryKey.main(key),
+                    "a row of the history has the record of another revision");
         } catch (EngineException e) {
             throw new IllegalArgumentException("a row of the history is damaged", e);
         }

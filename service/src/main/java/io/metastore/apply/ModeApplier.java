@@ -118,7 +118,8 @@ final class ModeApplier {
                             .setPrimaryClusterId(request.getPrimaryClusterId())
                             .setYielded(true);
             case SEAL -> state.toBuilder().setSealed(true);
-            case CANCEL -> state.toBuilder().clearSealed();
+            case CANCEL ->
+                    state.toBuilder().clearSealed().setCancellations(state.getCancellations() + 1);
             case RESUME -> resumed();
             case PROMOTE -> promoted(false);
             case FORCE_PROMOTE -> promoted(true);

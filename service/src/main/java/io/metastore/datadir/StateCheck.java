@@ -1,5 +1,6 @@
 package io.metastore.datadir;
 
+import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.command.DataOwner;
 import io.metastore.engine.EngineException;
@@ -9,6 +10,7 @@ import io.metastore.lease.LeaseCheck;
 import io.metastore.member.MemberStore;
 import io.metastore.mvcc.HistoryCheck;
 import io.metastore.mvcc.row.Records;
+import io.metastore.standby.StandbyStore;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +39,12 @@ final class StateCheck implements HistoryCheck.CheckListener {
      */
     void run(@Nullable DataOwner owner) {
         try {
+            if (StandbyStore.read(view).getMode() == Mode.LOADING) {
+                // Its revisions and leases arrive after its rows.
+                checkMembers(owner);
+                findings.facts("the unfinished first copy of a standby; keys are not checked");
+                return;
+            }
             new HistoryCheck(view, this).run();
             leases.run();
             checkMembers(owner);

@@ -5,7 +5,6 @@ import io.metastore.mvcc.hash.StoreHash;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /**
  * Compares all members but one, before that one is replaced. The new member copies the leader, so a
@@ -28,25 +27,24 @@ public final class RemainingCheck {
     }
 
     /**
-     * Runs the check, which never fails. It compares the hashes of all data or those of the last
-     * compaction, and takes the other kind if a member lacks the first.
+     * Runs the check, which never fails. It compares the hashes of the last compaction, which alone
+     * cover leases and users, and those of the whole history. One kind is enough if a member lacks
+     * the other.
      *
-     * @param urgent whether to prefer the compaction, whose hashes cost no time
+     * @param urgent whether the compaction is enough anyway, because its hashes cost no time
      */
     public CompletionStage<Result> without(long memberId, boolean urgent) {
-        Supplier<CompletionStage<Result>> all = () -> ofAllData(memberId);
-        Supplier<CompletionStage<Result>> compaction = () -> ofCompaction(memberId);
-        return urgent ? either(compaction, all) : either(all, compaction);
-    }
-
-    private static CompletionStage<Result> either(
-            Supplier<CompletionStage<Result>> first, Supplier<CompletionStage<Result>> second) {
-        return first.get()
+        return ofCompaction(memberId)
                 .thenCompose(
-                        result ->
-                                result == Result.UNKNOWN
-                                        ? second.get()
-                                        : CompletableFuture.completedStage(result));
+                        first ->
+                                first == Result.DIFFERENT || (urgent && first == Result.EQUAL)
+                                        ? CompletableFuture.completedStage(first)
+                                        : ofAllData(memberId)
+                                                .thenApply(
+                                                        all ->
+                                                                all == Result.UNKNOWN
+                                                                        ? first
+                                                                        : all));
     }
 
     private CompletionStage<Result> ofAllData(long leftOut) {

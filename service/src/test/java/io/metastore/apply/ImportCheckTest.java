@@ -8,7 +8,10 @@ import io.metastore.api.admin.StandbyState;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.feed.Changes;
+import io.metastore.feed.HistoryRow;
 import io.metastore.feed.ImportStep;
+import io.metastore.mvcc.row.ChangeKind;
+import io.metastore.mvcc.row.HistoryKey;
 import org.junit.jupiter.api.Test;
 
 final class ImportCheckTest {
@@ -54,5 +57,27 @@ final class ImportCheckTest {
                 .hasMessage("revision 3 has come instead of 2");
         assertThatThrownBy(() -> check(put(2).setPartial(true)))
                 .hasMessage("the last revision is incomplete");
+    }
+
+    @Test
+    void a_row_has_the_record_of_its_own_revision() {
+        assertThatCode(() -> checkRow(put(5).getEvents(0).getKv())).doesNotThrowAnyException();
+        assertThatCode(() -> checkRow(KeyValue.getDefaultInstance())).doesNotThrowAnyException();
+        assertThatThrownBy(() -> checkRow(put(6).getEvents(0).getKv()))
+                .hasMessageContaining("the record of another revision");
+    }
+
+    private static void checkRow(KeyValue record) {
+        var member = new ApplyFixture();
+        var row =
+                HistoryRow.newBuilder()
+                        .setKey(ByteString.copyFrom(HistoryKey.of(5, 0, ChangeKind.PUT)))
+                        .setValue(record.toByteString());
+        try (var batch = member.engine.begin()) {
+            new ImportCheck(
+                            member.store.write(batch),
+                            StandbyState.newBuilder().setMode(StandbyState.Mode.LOADING).build())
+                    .step(ImportStep.newBuilder().setRow(row).build());
+        }
     }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grpc.Metadata;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.MetadataUtils;
-import io.metastore.Eventually;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.AuthEnableRequest;
@@ -24,9 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,43 +34,13 @@ final class StandbyTest {
     private final StandbySite a = new StandbySite(1);
     private final StandbySite b = new StandbySite(2);
     private final ToolRun tool = new ToolRun();
-    private final List<Running> running = new ArrayList<>();
+    private final List<BackgroundRun> running = new ArrayList<>();
 
     StandbyTest() throws Exception {}
 
-    /** A command that keeps running. */
-    private final class Running {
-        final ToolRun run = new ToolRun();
-        final FutureTask<Integer> exit;
-        final Thread thread;
-
-        Running(List<String> arguments) {
-            exit = new FutureTask<>(() -> run.run(arguments.toArray(String[]::new)));
-            thread = new Thread(exit);
-            running.add(this);
-            thread.start();
-        }
-
-        void kill() throws InterruptedException {
-            while (thread.isAlive()) {
-                thread.interrupt();
-                thread.join(20);
-            }
-        }
-
-        int exitCode() throws Exception {
-            return exit.get(Eventually.DEADLINE.toSeconds(), TimeUnit.SECONDS);
-        }
-
-        void await(String what, BooleanSupplier condition) {
-            Eventually.within(Eventually.DEADLINE, () -> exit.isDone() || condition.getAsBoolean());
-            assertThat(condition.getAsBoolean()).as("%s: %s", what, run.err()).isTrue();
-        }
-    }
-
     @AfterEach
     void end() throws InterruptedException {
-        for (Running command : running) {
+        for (BackgroundRun command : running) {
             command.kill();
         }
         a.close();
@@ -96,17 +62,17 @@ final class StandbyTest {
         return tool.run(words(command, from, to, more).toArray(String[]::new));
     }
 
-    private Running follow(StandbySite from, StandbySite to, String... more) {
-        return new Running(words("follow", from, to, more));
+    private BackgroundRun follow(StandbySite from, StandbySite to, String... more) {
+        return new BackgroundRun(running, words("follow", from, to, more));
     }
 
-    private Running equalFollower() {
-        Running follower = follow(a, b);
+    private BackgroundRun equalFollower() {
+        BackgroundRun follower = follow(a, b);
         awaitEqual(follower);
         return follower;
     }
 
-    private void awaitEqual(Running follower) {
+    private void awaitEqual(BackgroundRun follower) {
         follower.await(
                 "equal",
                 () ->
@@ -124,7 +90,7 @@ final class StandbyTest {
         a.delete("gone");
         a.compact(3);
         a.put("large", "x".repeat(SoloMember.REQUEST_BYTES_MAX - 40));
-        Running follower = equalFollower();
+        BackgroundRun follower = equalFollower();
 
         a.grant(6, 700);
         a.grant(7, 800);
@@ -158,7 +124,7 @@ final class StandbyTest {
                 .hasMessageContaining("the primary is " + b.url);
 
         b.put("new", "1");
-        Running back = follow(b, a);
+        BackgroundRun back = follow(b, a);
         awaitEqual(back);
         assertThat(run("switch", b, a, "--yes")).as(tool.err()).isZero();
         assertThat(back.run.err()).doesNotContain("snapshot");
@@ -242,6 +208,30 @@ final class StandbyTest {
     }
 
     @Test
+    void an_abort_always_leaves_its_mark_and_reports_only_what_it_has_seen() throws Exception {
+        equalFollower().kill();
+        assertThat(run("switch", a, b, "--abort")).as(tool.err()).isZero();
+        assertThat(b.status().getState().getCancellations()).isOne();
+
+        try (var third = new StandbySite(3)) {
+            a.change(Action.YIELD, third);
+            assertThat(run("switch", a, b, "--abort")).isEqualTo(3);
+            assertThat(tool.err()).contains("the primary is " + third.url);
+        }
+    }
+
+    @Test
+    void promote_asks_the_primary_itself() throws Exception {
+        String[] promote = {"standby", "promote", "--accept-data-loss", "--endpoints=" + a.url};
+        a.change(Action.YIELD, b);
+        assertThat(tool.run(promote)).isOne();
+        assertThat(tool.err()).contains(b.url + " still responds");
+
+        b.change(Action.FOLLOW, a);
+        assertThat(tool.run(promote)).as(tool.err()).isZero();
+    }
+
+    @Test
     void a_forced_promotion_must_be_asked_for_and_lost_shows_its_price() throws Exception {
         a.put("both", "1");
         a.put("deleted", "1");
@@ -281,7 +271,8 @@ final class StandbyTest {
     void a_gap_stops_the_follower_unless_a_backup_fills_it() throws Exception {
         String location = directory.resolve("location").toString();
         var agent =
-                new Running(
+                new BackgroundRun(
+                        running,
                         List.of(
                                 "backup",
                                 "run",
@@ -343,8 +334,8 @@ final class StandbyTest {
 
     @Test
     void of_two_followers_one_stands_by_and_takes_over() throws Exception {
-        Running first = equalFollower();
-        Running second = follow(a, b);
+        BackgroundRun first = equalFollower();
+        BackgroundRun second = follow(a, b);
         second.await("stands by", () -> second.run.err().contains("standing by"));
 
         first.kill();

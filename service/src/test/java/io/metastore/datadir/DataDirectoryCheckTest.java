@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.datadir.CheckReport.Part;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
@@ -16,8 +17,10 @@ import io.metastore.member.Identity;
 import io.metastore.member.MemberStore;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.WriteTxn;
+import io.metastore.mvcc.row.MetaRows;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.RestoredLog;
+import io.metastore.standby.StandbyStore;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -120,6 +123,16 @@ class DataDirectoryCheckTest {
                 .containsExactlyInAnyOrder(
                         "LATEST does not have the newest version of \"b\"",
                         "lease 7 lists key \"b\", which is not attached to it");
+    }
+
+    @Test
+    void the_rows_of_a_first_copy_may_be_ahead_of_the_revision() throws IOException {
+        var loading = StandbyState.newBuilder().setMode(StandbyState.Mode.LOADING).build();
+        damage(batch -> MetaRows.put(batch, MetaRows.REVISION, 1));
+        assertThat(problems("state")).isNotEmpty();
+
+        damage(batch -> new StandbyStore(new MemoryEngine()).put(batch, loading));
+        assertThat(problems("state")).isEmpty();
     }
 
     @Test

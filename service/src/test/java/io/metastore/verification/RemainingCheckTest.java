@@ -36,6 +36,14 @@ final class RemainingCheckTest {
     }
 
     @Test
+    void equal_histories_do_not_hide_other_leases_or_users() {
+        hashes.compacted(6, 2, 5, peer(2, 9, 2, 5), silent(3));
+        hashes.peers.addAll(List.of(peer(2, 7, 5, 12), silent(3)));
+
+        assertThat(result(false)).isEqualTo(Result.DIFFERENT);
+    }
+
+    @Test
     void a_member_without_a_hash_is_no_agreement() {
         hashes.peers.addAll(List.of(silent(2), peer(3, 7, 5, 12)));
         assertThat(result(false)).isEqualTo(Result.UNKNOWN);

@@ -105,6 +105,7 @@ final class StandbyIT {
                 "standby",
                 "promote",
                 "--accept-data-loss",
+                "--allow-two-primaries",
                 "--endpoints=" + old.clientUrl());
         assertThat(
                         Tool.succeed(

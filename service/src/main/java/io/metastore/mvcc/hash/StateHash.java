@@ -7,6 +7,8 @@ import io.metastore.engine.View;
 import io.metastore.mvcc.row.MetaRows;
 import io.metastore.mvcc.row.Revisions;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.zip.CRC32C;
 
@@ -19,7 +21,7 @@ import java.util.zip.CRC32C;
  *   <li>Each row of {@code LATEST}, {@code LEASE}, {@code AUTH}, {@code MEMBER} and {@code META},
  *       in this order and by key: id of the keyspace (1), length of the key (4), length of the
  *       value (4), key, value. Rows of {@code META} about the progress of compaction are excluded,
- *       because each member compacts at its own pace.
+ *       because each member compacts at its own pace, and so is the level that its files need.
  * </ol>
  *
  * <p>{@code INDEX} is excluded because its rows follow from those of {@code HISTORY}.
@@ -27,6 +29,9 @@ import java.util.zip.CRC32C;
 final class StateHash {
     private static final List<Keyspace> KEYSPACES =
             List.of(Keyspace.LATEST, Keyspace.LEASE, Keyspace.AUTH, Keyspace.MEMBER, Keyspace.META);
+
+    /** A row of {@code level.LevelStore}, on which this package may not depend. */
+    private static final byte[] PROGRAM_LEVEL = "programLevel".getBytes(StandardCharsets.US_ASCII);
 
     private static final int ROW_HEADER_BYTES = 9;
     private static final byte[] FIRST = {};
@@ -52,12 +57,16 @@ final class StateHash {
                 revisions.current());
     }
 
+    private static boolean isLocal(byte[] key) {
+        return MetaRows.isProgress(key) || Arrays.equals(key, PROGRAM_LEVEL);
+    }
+
     private static void add(View view, Keyspace keyspace, ByteBuffer header, CRC32C hash) {
         try (Cursor rows = view.scan(keyspace, FIRST, null, Direction.FORWARD)) {
             while (rows.next()) {
                 byte[] key = rows.key();
                 byte[] value = rows.value();
-                if (keyspace != Keyspace.META || !MetaRows.isProgress(key)) {
+                if (keyspace != Keyspace.META || !isLocal(key)) {
                     header.clear().put((byte) keyspace.id());
                     hash.update(header.putInt(key.length).putInt(value.length).flip());
                     hash.update(key);

@@ -3,6 +3,7 @@ package io.metastore.node.standby;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.ImportRequest;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusRequest;
 import io.metastore.api.admin.StandbyStatusResponse;
@@ -24,6 +25,9 @@ import java.util.function.LongSupplier;
 public final class StandbyService {
     /** Both texts are in the replicated state, and the URLs in the errors of all clients. */
     private static final int TEXT_CHARS_MAX = 2000;
+
+    /** A revision is applied on the heap, where it takes several times its size. */
+    private static final int HEAP_SHARE = 8;
 
     private final StandbyStatus status;
     private final Proposals proposals;
@@ -109,6 +113,10 @@ public final class StandbyService {
                     if (request.getMore() && request.getData().isEmpty()) {
                         throw new StandbyRejectedException("a part is empty");
                     }
+                    if (request.getMore()) {
+                        requireRoom(
+                                status.now().getState(), request, Runtime.getRuntime().maxMemory());
+                    }
                     return admission
                             .admit(request.getData().size(), caller.executor())
                             .thenCompose(
@@ -117,6 +125,17 @@ public final class StandbyService {
                                                     Command.newBuilder().setImportPart(request),
                                                     caller));
                 });
+    }
+
+    /** Heaps differ, so this cannot wait until the part is applied. */
+    static void requireRoom(StandbyState state, ImportRequest part, long heapBytes) {
+        long bytesMax = heapBytes / HEAP_SHARE;
+        if (part.getEpoch() == state.getEpoch()
+                && state.getWaitingBytes() + part.getData().size() > bytesMax) {
+            throw new StandbyRejectedException(
+                    "one revision is larger than %d MiB, an eighth of the heap of a member of the standby; give all its members more memory"
+                            .formatted(bytesMax >> 20));
+        }
     }
 
     private CompletionStage<StandbyStatusResponse> propose(Command.Builder command, Caller caller) {

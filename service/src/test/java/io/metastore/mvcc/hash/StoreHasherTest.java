@@ -8,6 +8,8 @@ import com.google.protobuf.ByteString;
 import io.metastore.Seeds;
 import io.metastore.api.EtcdError;
 import io.metastore.engine.Snapshot;
+import io.metastore.level.Level;
+import io.metastore.level.LevelStore;
 import io.metastore.mvcc.Compactor;
 import io.metastore.mvcc.HashModel;
 import io.metastore.mvcc.StoreFixture;
@@ -35,6 +37,17 @@ final class StoreHasherTest {
     void empty_store_has_the_hash_of_the_name_of_the_bucket() {
         // The number that etcd 3.7.3 tells when it has no keys.
         assertThat(hasher.at(0)).isEqualTo(new HashAnswer(new StoreHash(1084519789, -1, 1), 1));
+    }
+
+    @Test
+    void the_level_that_the_files_of_a_member_need_is_not_hashed() {
+        HashAnswer before = hasher.ofState();
+        try (var batch = fixture.engine.begin()) {
+            LevelStore.requireProgram(batch, Level.LARGE_STORES);
+            batch.commit();
+        }
+
+        assertThat(hasher.ofState()).isEqualTo(before);
     }
 
     @Test

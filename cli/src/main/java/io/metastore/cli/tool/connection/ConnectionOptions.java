@@ -118,6 +118,11 @@ public final class ConnectionOptions {
                 UserOptions.of(flags.apply("user"), flags.apply("password")));
     }
 
+    /** The same options for other members. */
+    public ConnectionOptions at(List<Endpoint> others) {
+        return with(others, tls, user);
+    }
+
     /** The same options with the user of other ones. */
     public ConnectionOptions withUserOf(ConnectionOptions other) {
         return with(endpoints, tls, other.user);

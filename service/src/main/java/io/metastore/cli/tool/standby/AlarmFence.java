@@ -1,32 +1,26 @@
 package io.metastore.cli.tool.standby;
 
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
-import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListRequest;
-import io.metastore.api.etcdserverpb.ResponseHeader;
-import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolFailure;
-import io.metastore.cli.tool.connection.Connection;
-import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.feed.FeedBreak;
-import io.netty.channel.ConnectTimeoutException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,12 +29,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class AlarmFence implements Fence {
     private static final long POLL_MILLIS = 50;
+    private static final String WRITTEN = "etcd has taken writes in spite of its alarm";
 
     /**
      * How etcd is stopped.
      *
      * @param command for a shell; empty if a person does it
-     * @param trusted whether a member that does not respond in time counts as stopped
+     * @param trusted whether a person vouches that silent members have stopped, with their alarm
      */
     record Stop(String command, Duration timeout, boolean trusted) {}
 
@@ -51,11 +46,14 @@ final class AlarmFence implements Fence {
     private final Console console;
     private final Set<Endpoint> members = new LinkedHashSet<>();
 
-    /** Those that have responded before the switch. */
-    private final Set<Endpoint> running = new HashSet<>();
+    /** The IDs of those that have responded before the switch. */
+    private final Map<Endpoint, Long> ids = new HashMap<>();
+
+    private final Set<Long> voters = new HashSet<>();
 
     private @Nullable Process stopping;
     private boolean announced;
+    private boolean sawStop;
     private long waitedNanos;
 
     AlarmFence(Sites sites, long sourceId, long targetId, Stop stop, Console console) {
@@ -81,6 +79,9 @@ final class AlarmFence implements Fence {
         Set<Long> reached = new HashSet<>();
         members.forEach(endpoint -> reach(endpoint, reached));
         for (Member member : all) {
+            if (!member.getIsLearner()) {
+                voters.add(member.getID());
+            }
             for (String url : member.getClientURLsList()) {
                 if (!reached.contains(member.getID())
                         && url.startsWith("http")
@@ -107,45 +108,44 @@ final class AlarmFence implements Fence {
     }
 
     private boolean reach(Endpoint endpoint, Set<Long> reached) {
-        try {
-            ResponseHeader header = ask(endpoint);
-            return header.getClusterId() == sourceId
-                    && reached.add(header.getMemberId())
-                    && running.add(endpoint);
-        } catch (StatusRuntimeException e) {
+        Probe probe = probe(endpoint);
+        if (!probe.hasStatus() || !reached.add(probe.header().getMemberId())) {
             return false;
         }
+        ids.put(endpoint, probe.header().getMemberId());
+        return true;
     }
 
-    /** On a new connection, because a member that is stopping keeps its old ones for a while. */
-    private ResponseHeader ask(Endpoint endpoint) {
-        ConnectionOptions options = sites.source().options();
-        try (Connection member = options.connect(endpoint)) {
-            return options.limited(MaintenanceGrpc.newBlockingStub(member.channel()))
-                    .status(StatusRequest.getDefaultInstance())
-                    .getHeader();
+    private Probe probe(Endpoint endpoint) {
+        return Probe.of(sites.source().options(), endpoint, sourceId);
+    }
+
+    /**
+     * Whether etcd has stopped after the standby was sealed, and has kept its alarm until then.
+     *
+     * @throws Switch.Undecided if only a person can know that
+     */
+    boolean hasStoppedSealed(StandbyState target) {
+        if (!target.getSealed() || members.stream().map(this::probe).anyMatch(Probe::isRunning)) {
+            return false;
         }
-    }
-
-    /** Whether no member answers as the source any more. */
-    boolean isStopped() {
-        return members.stream().allMatch(this::isStopped);
-    }
-
-    private boolean isStopped(Endpoint endpoint) {
-        try {
-            return ask(endpoint).getClusterId() != sourceId;
-        } catch (StatusRuntimeException e) {
-            Status status = e.getStatus();
-            if (status.getCode() == Status.Code.DEADLINE_EXCEEDED
-                    || status.getCause() instanceof ConnectTimeoutException) {
-                return stop.trusted();
-            }
-            // A member that rejects the request or the certificate is running.
-            return status.getCode() == Status.Code.UNAVAILABLE
-                    && !(status.getCause() instanceof SSLException)
-                    && !String.valueOf(status.getDescription()).startsWith("etcdserver: ");
+        if (sawStop) {
+            return true;
         }
+        if (!target.getPrimary().equals(sites.source().toString())) {
+            throw new Switch.Undecided(
+                    "etcd does not answer at --from, but the switch was begun with --from "
+                            + target.getPrimary());
+        }
+        if (!stop.trusted()) {
+            throw new Switch.Undecided(
+                    "etcd has ceased to answer while no switch was watching. If all its members have stopped, and nobody has disarmed its alarm, add --source-stopped");
+        }
+        return true;
+    }
+
+    private boolean isStopped(Probe probe) {
+        return probe.presence() == Probe.Presence.GONE || (stop.trusted() && !probe.isRunning());
     }
 
     private AlarmRequest alarm(AlarmRequest.AlarmAction action) {
@@ -162,7 +162,11 @@ final class AlarmFence implements Fence {
     }
 
     private List<Long> corrupt() {
-        return sites.source().alarms().stream()
+        return corrupt(sites.source());
+    }
+
+    private static List<Long> corrupt(Site site) {
+        return site.alarms().stream()
                 .filter(alarm -> alarm.getAlarm() == AlarmType.CORRUPT)
                 .map(AlarmMember::getMemberID)
                 .toList();
@@ -185,23 +189,32 @@ final class AlarmFence implements Fence {
         sites.target().changeMode(Site.change(Action.SEAL, all).setRevision(all.getRevision()));
         announce();
         boolean copying = true;
-        for (long start = System.nanoTime() - waitedNanos;
-                !isStopped();
-                Thread.sleep(POLL_MILLIS)) {
+        for (long start = System.nanoTime() - waitedNanos; ; Thread.sleep(POLL_MILLIS)) {
+            List<Probe> probes = members.stream().map(this::probe).toList();
+            if (probes.stream().anyMatch(each -> each.header().getRevision() > all.getRevision())) {
+                throw new Switch.GivenUp(WRITTEN);
+            }
+            sawStop = probes.stream().allMatch(this::isStopped);
+            if (sawStop) {
+                break;
+            }
             waitedNanos = System.nanoTime() - start;
             if (waitedNanos > stop.timeout().toNanos()) {
-                throw new Switch.GivenUp(
-                        "etcd has not stopped within --stop-timeout. If it has, but does not refuse connections, add --source-stopped");
+                // An undo could not disarm the alarm, and would only remove the seal.
+                throw probes.stream().anyMatch(Probe::isRunning)
+                        ? new Switch.GivenUp("etcd has not stopped within --stop-timeout")
+                        : new Switch.Undecided(
+                                "etcd is silent, but does not refuse connections. If all its members have stopped, and nobody has disarmed its alarm, add --source-stopped");
             }
             if (stopping != null && !stopping.isAlive() && stopping.exitValue() != 0) {
                 throw new Switch.GivenUp(
                         "--stop-command has failed with exit code " + stopping.exitValue());
             }
-            copying = copyAgain(epoch, copying);
+            copying = copyAgain(epoch, copying, probes);
         }
         StandbyStatusResponse last = epoch.flush();
         if (!last.getState().getSealed()) {
-            throw new Switch.GivenUp("etcd has taken writes in spite of its alarm");
+            throw new Switch.GivenUp(WRITTEN);
         }
         return last;
     }
@@ -222,15 +235,28 @@ final class AlarmFence implements Fence {
         }
     }
 
-    /** Returns whether the feed is still open. It ends when the first member stops. */
-    private boolean copyAgain(Epoch epoch, boolean copying)
+    /** Without a majority, etcd changes nothing, and would keep each question for seconds. */
+    private boolean hasLostMajority(List<Probe> probes) {
+        long gone =
+                probes.stream()
+                        .filter(this::isStopped)
+                        .map(probe -> ids.getOrDefault(probe.endpoint(), 0L))
+                        .filter(voters::contains)
+                        .count();
+        return gone > 0 && 2 * gone >= voters.size();
+    }
+
+    /** Returns whether the feed is still open. It ends when its member stops. */
+    private boolean copyAgain(Epoch epoch, boolean copying, List<Probe> probes)
             throws FeedBreak, IOException, InterruptedException {
-        // Without a majority, etcd changes nothing, and would keep each question for seconds.
-        if (running.stream().anyMatch(this::isStopped)) {
+        List<Endpoint> running =
+                probes.stream().filter(Probe::isRunning).map(Probe::endpoint).toList();
+        if (running.isEmpty() || hasLostMajority(probes)) {
             return false;
         }
-        try {
-            if (!isClosed()) {
+        // They need not be among those of --from.
+        try (var rest = new Site(sites.source().options().at(running))) {
+            if (!corrupt(rest).contains(targetId)) {
                 throw new Switch.GivenUp("the alarm of etcd has been disarmed");
             }
             if (!copying) {
@@ -247,5 +273,8 @@ final class AlarmFence implements Fence {
     public void open(Runnable cancel) {
         cancel.run();
         sites.source().alarm(alarm(AlarmRequest.AlarmAction.DEACTIVATE));
+        if (!corrupt().isEmpty()) {
+            throw new Switch.GivenUp("etcd has another alarm CORRUPT");
+        }
     }
 }

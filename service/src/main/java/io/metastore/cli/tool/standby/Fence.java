@@ -30,7 +30,7 @@ interface Fence {
             throws FeedBreak, IOException, InterruptedException;
 
     /**
-     * Lets the source take writes again.
+     * Lets the source take writes again, and throws unless it does.
      *
      * @param cancel ends the epoch of the target, so that no running switch can promote it
      */

@@ -46,9 +46,11 @@ record ModeFence(Sites sites, long targetId) implements Fence {
     @Override
     public void open(Runnable cancel) {
         StandbyStatusResponse source = sites.source().status();
+        // Also if the fence is open: a running switch may be about to close it.
+        cancel.run();
         if (isClosed(source.getState())) {
-            cancel.run();
             sites.source().changeMode(Site.change(Action.RESUME, source));
         }
+        sites.source().requirePrimary();
     }
 }

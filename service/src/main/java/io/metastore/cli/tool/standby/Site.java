@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.standby;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
@@ -11,14 +12,18 @@ import io.metastore.api.OwnHeaders;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyStatusRequest;
 import io.metastore.api.admin.StandbyStatusResponse;
-import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmRequest;
+import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
+import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.api.raftkv.GetNodeInfoRequest;
+import io.metastore.api.raftkv.RaftKVServiceGrpc;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.Connection;
@@ -144,25 +149,45 @@ final class Site implements AutoCloseable {
 
     /** Null for etcd. A MetaStore from before standbys is a primary whose level is too low. */
     @Nullable StandbyStatusResponse statusUnlessEtcd() {
-        return call(channel -> {
-                    var admin = options().limited(AdminGrpc.newBlockingStub(channel));
-                    return unlessUnknown(
-                                    () ->
-                                            admin.standbyStatus(
-                                                    StandbyStatusRequest.getDefaultInstance()))
-                            .or(
-                                    () ->
-                                            unlessUnknown(
-                                                            () ->
-                                                                    admin.version(
-                                                                            VersionRequest
-                                                                                    .getDefaultInstance()))
-                                                    .map(
-                                                            old ->
-                                                                    StandbyStatusResponse
-                                                                            .getDefaultInstance()));
-                })
-                .orElse(null);
+        return call(this::statusUnlessEtcd).orElse(null);
+    }
+
+    private Optional<StandbyStatusResponse> statusUnlessEtcd(Channel channel) {
+        var admin = options().limited(AdminGrpc.newBlockingStub(channel));
+        // The oldest versions have no other service of their own.
+        var oldest = options().limited(RaftKVServiceGrpc.newBlockingStub(channel));
+        Optional<StandbyStatusResponse> status =
+                unlessUnknown(() -> admin.standbyStatus(StandbyStatusRequest.getDefaultInstance()));
+        return status.or(
+                () ->
+                        unlessUnknown(
+                                        () ->
+                                                oldest.getNodeInfo(
+                                                        GetNodeInfoRequest.getDefaultInstance()))
+                                .map(old -> StandbyStatusResponse.getDefaultInstance()));
+    }
+
+    /** Throws unless the cluster is a primary now. A status alone may be old without a leader. */
+    void requirePrimary() {
+        var read =
+                RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFrom(new byte[1]))
+                        .setCountOnly(true)
+                        .build();
+        StandbyState state =
+                call(
+                        channel -> {
+                            var unused =
+                                    options().limited(KVGrpc.newBlockingStub(channel)).range(read);
+                            return options()
+                                    .limited(AdminGrpc.newBlockingStub(channel))
+                                    .standbyStatus(StandbyStatusRequest.getDefaultInstance())
+                                    .getState();
+                        });
+        if (state.getMode() != StandbyState.Mode.PRIMARY) {
+            throw new ToolFailure(
+                    "%s is a standby; the primary is %s".formatted(this, state.getPrimary()));
+        }
     }
 
     private static <T> Optional<T> unlessUnknown(Supplier<T> request) {

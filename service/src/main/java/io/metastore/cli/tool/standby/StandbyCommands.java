@@ -1,9 +1,11 @@
 package io.metastore.cli.tool.standby;
 
 import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.cli.tool.CommandGroup;
+import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.OutputOptions;
 import io.metastore.cli.tool.TextTable;
@@ -122,6 +124,9 @@ public final class StandbyCommands {
                     context.console().print(site + " is a primary already.\n");
                     return ExitCode.OK;
                 }
+                if (!twoPrimaries && before.getState().getMode() == Mode.STANDBY) {
+                    requireNoPrimary(before.getState());
+                }
                 StandbyStatusResponse after =
                         site.changeMode(
                                 Site.change(Action.FORCE_PROMOTE, before)
@@ -154,11 +159,33 @@ public final class StandbyCommands {
                     return status;
                 }
                 if (System.nanoTime() - start > SILENCE_NANOS_MAX) {
-                    throw new ToolFailure(
-                            "the primary %s still responds. Use standby switch, which loses nothing, or add --allow-two-primaries"
-                                    .formatted(status.getState().getPrimary()));
+                    throw stillResponds(status.getState().getPrimary());
                 }
             }
+        }
+
+        /** No data arrives from a running primary either, if no follower runs. */
+        private void requireNoPrimary(StandbyState state) {
+            for (String url : state.getPrimary().split(",", -1)) {
+                Probe probe = Probe.of(cluster, Endpoint.parse(url), state.getPrimaryClusterId());
+                if (probe.isRunning() && !isStandby(probe.endpoint())) {
+                    throw stillResponds(url);
+                }
+            }
+        }
+
+        private boolean isStandby(Endpoint endpoint) {
+            try (var other = new Site(cluster.at(List.of(endpoint)))) {
+                return other.status().getState().getMode() != Mode.PRIMARY;
+            } catch (ToolFailure unknown) {
+                return false;
+            }
+        }
+
+        private static ToolFailure stillResponds(String primary) {
+            return new ToolFailure(
+                    "the primary %s still responds. Use standby switch, which loses nothing, or add --allow-two-primaries"
+                            .formatted(primary));
         }
     }
 }

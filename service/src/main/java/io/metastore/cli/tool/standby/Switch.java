@@ -32,8 +32,18 @@ final class Switch {
         }
     }
 
+    /** The switch can be neither finished nor undone without a person. */
+    static final class Undecided extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        Undecided(String reason) {
+            super(reason);
+        }
+    }
+
     private final Sites sites;
     private final long sourceId;
+    private final long cancellations;
     private final Fence fence;
     private final Console console;
     private long deadlineNanos;
@@ -41,9 +51,13 @@ final class Switch {
     private boolean paused;
     private String lastFailure = "the standby is still behind";
 
-    Switch(Sites sites, long sourceId, Fence fence, Console console) {
+    /**
+     * @param target its state when the command began
+     */
+    Switch(Sites sites, StandbyState target, Fence fence, Console console) {
         this.sites = sites;
-        this.sourceId = sourceId;
+        this.sourceId = target.getPrimaryClusterId();
+        this.cancellations = target.getCancellations();
         this.fence = fence;
         this.console = console;
     }
@@ -74,7 +88,10 @@ final class Switch {
             return seen;
         }
         requireStandby(seen.getState());
-        if (fence instanceof AlarmFence etcd && seen.getState().getSealed() && etcd.isStopped()) {
+        if (seen.getState().getCancellations() != cancellations) {
+            throw new GivenUp("another command has aborted it");
+        }
+        if (fence instanceof AlarmFence etcd && etcd.hasStoppedSealed(seen.getState())) {
             return promote(seen);
         }
         try (var epoch = new Epoch(sites, sourceId, seen, work)) {

@@ -83,7 +83,7 @@ final class SwitchCommand implements Callable<Integer> {
     @Option(
             names = "--source-stopped",
             description =
-                    "Take members of etcd that do not respond as stopped, not only those that refuse connections.")
+                    "Take members of etcd that cannot be reached as stopped, not only those that refuse connections. Also needed if etcd has stopped while no switch was running.")
     private boolean sourceStopped;
 
     SwitchCommand(ToolContext context) {
@@ -114,12 +114,12 @@ final class SwitchCommand implements Callable<Integer> {
                             standby.getClusterId(),
                             new AlarmFence.Stop(stopCommand, stopTimeout, sourceStopped),
                             context.console());
-            boolean stopped = !abort && state.getSealed() && etcd.isStopped();
+            boolean stopped = !abort && etcd.hasStoppedSealed(state);
             Fence fence =
                     stopped || isEtcd(sites, state)
                             ? etcd
                             : new ModeFence(sites, standby.getClusterId());
-            var change = new Switch(sites, sourceId, fence, context.console());
+            var change = new Switch(sites, state, fence, context.console());
             if (abort) {
                 return change.undo(ExitCode.OK);
             }
@@ -131,6 +131,9 @@ final class SwitchCommand implements Callable<Integer> {
             try (WorkDirectory directory = work.open()) {
                 return change.run(timeout, directory.path());
             }
+        } catch (Switch.Undecided e) {
+            context.console().error("writes are still blocked: " + e.getMessage());
+            return Switch.BLOCKED;
         } catch (IOException e) {
             throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
         }
@@ -165,6 +168,11 @@ final class SwitchCommand implements Callable<Integer> {
                             .formatted(sites.target(), standby.getPrimary()));
         }
         StandbyStatusResponse status = sites.source().statusUnlessEtcd();
+        if (status != null && status.getImportBytesMax() == 0) {
+            throw new ToolFailure(
+                    "%s is a MetaStore that cannot be a standby yet. Upgrade it first, and run metastore upgrade finish"
+                            .formatted(sites.source()));
+        }
         if (status != null
                 && status.getState().getMode() != Mode.PRIMARY
                 && !status.getState().getYielded()) {

@@ -1,0 +1,72 @@
+package io.metastore.cli.tool.standby;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.etcdserverpb.MaintenanceGrpc;
+import io.metastore.api.etcdserverpb.ResponseHeader;
+import io.metastore.api.etcdserverpb.StatusRequest;
+import io.metastore.cli.tool.Endpoint;
+import io.metastore.cli.tool.connection.Connection;
+import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.netty.channel.ConnectTimeoutException;
+import java.net.ConnectException;
+import javax.net.ssl.SSLException;
+
+/**
+ * Whether a member of a certain cluster runs at an address.
+ *
+ * @param header of its status; the default instance if it has given none
+ */
+record Probe(Endpoint endpoint, Presence presence, ResponseHeader header) {
+    enum Presence {
+        /** It answers, if only to reject the request or the certificate. */
+        RUNNING,
+        /** The connection is refused, or another cluster answers. */
+        GONE,
+        /** It may run behind a broken network or proxy. */
+        SILENT
+    }
+
+    /** On a new connection, because a member that is stopping keeps its old ones for a while. */
+    static Probe of(ConnectionOptions options, Endpoint endpoint, long clusterId) {
+        try (Connection member = options.connect(endpoint)) {
+            ResponseHeader header =
+                    options.limited(MaintenanceGrpc.newBlockingStub(member.channel()))
+                            .status(StatusRequest.getDefaultInstance())
+                            .getHeader();
+            return header.getClusterId() == clusterId
+                    ? new Probe(endpoint, Presence.RUNNING, header)
+                    : new Probe(endpoint, Presence.GONE, ResponseHeader.getDefaultInstance());
+        } catch (StatusRuntimeException e) {
+            return new Probe(
+                    endpoint, presence(e.getStatus()), ResponseHeader.getDefaultInstance());
+        }
+    }
+
+    private static Presence presence(Status failure) {
+        Throwable cause = failure.getCause();
+        if (cause instanceof ConnectException) {
+            boolean late =
+                    cause instanceof ConnectTimeoutException
+                            || String.valueOf(cause.getMessage()).contains("timed out");
+            return late ? Presence.SILENT : Presence.GONE;
+        }
+        String reason = String.valueOf(failure.getDescription());
+        boolean rejected =
+                cause instanceof SSLException
+                        || reason.startsWith("etcdserver: ")
+                        || reason.startsWith(Connection.NOT_SERVING);
+        boolean lost =
+                failure.getCode() == Status.Code.UNAVAILABLE
+                        || failure.getCode() == Status.Code.DEADLINE_EXCEEDED;
+        return lost && !rejected ? Presence.SILENT : Presence.RUNNING;
+    }
+
+    boolean isRunning() {
+        return presence == Presence.RUNNING;
+    }
+
+    boolean hasStatus() {
+        return header.getClusterId() != 0;
+    }
+}

@@ -1,0 +1,137 @@
+package io.metastore.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState.Mode;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A switch from etcd, while things go wrong. {@code --from} names only its first member. */
+final class EtcdSwitchTest {
+    @TempDir private Path directory;
+
+    private final StandbySite data = new StandbySite(1);
+    private final StandbySite target = new StandbySite(2);
+    private final FakeEtcd etcd = new FakeEtcd(data);
+    private final List<BackgroundRun> running = new ArrayList<>();
+
+    EtcdSwitchTest() throws Exception {}
+
+    @BeforeEach
+    void follow() {
+        data.put("k", "1");
+        start("follow", 0)
+                .await(
+                        "follows",
+                        () ->
+                                target.mode() == Mode.STANDBY
+                                        && target.status().getLagMillis() < 3000);
+    }
+
+    @AfterEach
+    void end() throws InterruptedException {
+        for (BackgroundRun command : running) {
+            command.kill();
+        }
+        etcd.close();
+        data.close();
+        target.close();
+    }
+
+    private BackgroundRun start(String command, int member, String... more) {
+        List<String> words =
+                new ArrayList<>(
+                        List.of(
+                                "standby",
+                                command,
+                                "--from=" + etcd.urls.get(member),
+                                "--endpoints=" + target.url,
+                                "--work-dir=" + directory.resolve("work" + running.size())));
+        words.addAll(List.of(more));
+        return new BackgroundRun(running, words);
+    }
+
+    /** A switch that waits for etcd to stop. */
+    private BackgroundRun sealed(String stopTimeout) throws InterruptedException {
+        BackgroundRun change =
+                start("switch", 0, "--yes", "--skip-hash-check", "--stop-timeout=" + stopTimeout);
+        change.await("waits", () -> change.run.out().contains("Stop all members of etcd now"));
+        running.get(0).kill();
+        return change;
+    }
+
+    private void assertEnds(BackgroundRun change, int code, String error) throws Exception {
+        assertThat(change.exitCode()).as(change.run.err()).isEqualTo(code);
+        assertThat(change.run.err()).contains(error);
+        assertThat(target.mode()).isEqualTo(code == 0 ? Mode.PRIMARY : Mode.STANDBY);
+    }
+
+    @Test
+    void the_target_is_promoted_when_all_members_refuse_connections() throws Exception {
+        BackgroundRun change = sealed("1m");
+        etcd.stopAll();
+
+        assertEnds(change, 0, "");
+    }
+
+    @Test
+    void the_alarm_is_watched_at_the_members_that_remain() throws Exception {
+        BackgroundRun change = sealed("1m");
+        etcd.stop(0);
+        etcd.corrupt.clear();
+
+        assertEnds(change, 3, "has been disarmed");
+        assertThat(target.status().getState().getSealed()).isFalse();
+    }
+
+    @Test
+    void the_last_member_can_still_reveal_a_write() throws Exception {
+        BackgroundRun change = sealed("1m");
+        etcd.stop(1);
+        etcd.stop(2);
+        etcd.unseenWrites = 1;
+
+        assertEnds(change, 1, "has taken writes");
+    }
+
+    @Test
+    void an_etcd_that_cannot_be_reached_has_stopped_only_if_a_person_says_so() throws Exception {
+        BackgroundRun change = sealed("2s");
+        etcd.cutOff = true;
+
+        assertEnds(change, 3, "add --source-stopped");
+        assertEnds(start("switch", 0, "--yes", "--source-stopped"), 0, "");
+    }
+
+    @Test
+    void a_stop_that_no_switch_has_seen_must_be_vouched_for() throws Exception {
+        sealed("1m").kill();
+        etcd.stopAll();
+
+        assertEnds(start("switch", 0, "--yes"), 3, "add --source-stopped");
+        assertEnds(start("switch", 1, "--yes", "--source-stopped"), 3, "was begun with --from");
+        assertEnds(start("switch", 0, "--yes", "--source-stopped"), 0, "");
+    }
+
+    @Test
+    void a_running_switch_gives_up_when_it_is_cancelled() throws Exception {
+        BackgroundRun change = sealed("1m");
+        target.change(Action.CANCEL, data);
+
+        assertEnds(change, 1, "has aborted it");
+        assertThat(etcd.corrupt).isEmpty();
+    }
+
+    @Test
+    void an_old_metastore_is_not_taken_for_etcd() throws Exception {
+        etcd.oldMetaStore = true;
+
+        assertEnds(start("switch", 0, "--dry-run"), 1, "Upgrade it first");
+    }
+}
