@@ -81,6 +81,13 @@ final class EtcdSwitchTest {
     }
 
     @Test
+    void etcd_may_be_gone_right_after_the_seal() throws Exception {
+        etcd.replaced = () -> target.status().getState().getSealed();
+
+        assertEnds(start("switch", 0, "--yes", "--skip-hash-check"), 0, "");
+    }
+
+    @Test
     void the_alarm_is_watched_at_the_members_that_remain() throws Exception {
         BackgroundRun change = sealed("1m");
         etcd.stop(0);

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,9 @@ final class FakeEtcd implements AutoCloseable {
     volatile boolean cutOff;
 
     volatile boolean oldMetaStore;
+
+    /** Whether another cluster answers at their addresses. */
+    volatile BooleanSupplier replaced = () -> false;
 
     private final StandbySite data;
     private final List<Server> servers = new ArrayList<>();
@@ -134,7 +138,8 @@ final class FakeEtcd implements AutoCloseable {
         return StatusResponse.newBuilder()
                 .setHeader(
                         ResponseHeader.newBuilder()
-                                .setClusterId(data.status().getClusterId())
+                                .setClusterId(
+                                        replaced.getAsBoolean() ? 99 : data.status().getClusterId())
                                 .setMemberId(id)
                                 .setRevision(data.revision() + unseenWrites))
                 .build();

@@ -186,7 +186,8 @@ final class AlarmFence implements Fence {
     public StandbyStatusResponse awaitEnd(Epoch epoch, Runnable check)
             throws FeedBreak, IOException, InterruptedException {
         StandbyStatusResponse all = epoch.catchUp(check);
-        sites.target().changeMode(Site.change(Action.SEAL, all).setRevision(all.getRevision()));
+        var seal = Site.change(Action.SEAL, all).setRevision(all.getRevision());
+        long sealedAfter = sites.target().changeMode(seal).getState().getSequence();
         announce();
         boolean copying = true;
         for (long start = System.nanoTime() - waitedNanos; ; Thread.sleep(POLL_MILLIS)) {
@@ -213,7 +214,8 @@ final class AlarmFence implements Fence {
             copying = copyAgain(epoch, copying, probes);
         }
         StandbyStatusResponse last = epoch.flush();
-        if (!last.getState().getSealed()) {
+        // If etcd has stopped at once, the last import is older than the seal.
+        if (last.getState().getSequence() > sealedAfter && !last.getState().getSealed()) {
             throw new Switch.GivenUp(WRITTEN);
         }
         return last;
