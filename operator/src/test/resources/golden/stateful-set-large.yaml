@@ -32,6 +32,7 @@ spec:
       annotations:
         metastore.io/auto-repair: "true"
         metastore.io/template: "d296f0050f8914df"
+        metastore.io/template-base: "50ff28f71f48c7b4"
         note: "kept"
       labels:
         app.kubernetes.io/component: "member"
@@ -93,7 +94,7 @@ spec:
         - name: "TZ"
           value: "UTC"
         - name: "JDK_JAVA_OPTIONS"
-          value: "-Dmetastore.auto-repair=true"
+          value: "-Dmetastore.auto-repair=true -Dmetastore.override-file=/etc/metastore/settings/overrides"
         image: "example.com/metastore:2.0.0"
         livenessProbe:
           failureThreshold: 6
@@ -151,6 +152,8 @@ spec:
           name: "data"
         - mountPath: "/tmp"
           name: "tmp"
+        - mountPath: "/etc/metastore/settings"
+          name: "overrides"
       enableServiceLinks: false
       nodeSelector:
         disk: "ssd"
@@ -170,6 +173,13 @@ spec:
       volumes:
       - emptyDir: {}
         name: "tmp"
+      - downwardAPI:
+          items:
+          - fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['metastore.io/overrides']"
+            path: "overrides"
+        name: "overrides"
   updateStrategy:
     type: "OnDelete"
   volumeClaimTemplates:

@@ -32,6 +32,7 @@ spec:
       annotations:
         metastore.io/auto-repair: "true"
         metastore.io/template: "1532ffb06ab73cbd"
+        metastore.io/template-base: "5154a209938049d3"
       labels:
         app.kubernetes.io/component: "member"
         app.kubernetes.io/instance: "small"
@@ -84,7 +85,7 @@ spec:
               name: "small-join"
               optional: false
         - name: "JDK_JAVA_OPTIONS"
-          value: "-Dmetastore.auto-repair=true"
+          value: "-Dmetastore.auto-repair=true -Dmetastore.override-file=/etc/metastore/settings/overrides"
         image: "example.com/metastore:1.2.3"
         livenessProbe:
           failureThreshold: 6
@@ -136,6 +137,8 @@ spec:
           name: "data"
         - mountPath: "/tmp"
           name: "tmp"
+        - mountPath: "/etc/metastore/settings"
+          name: "overrides"
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -158,6 +161,13 @@ spec:
       volumes:
       - emptyDir: {}
         name: "tmp"
+      - downwardAPI:
+          items:
+          - fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['metastore.io/overrides']"
+            path: "overrides"
+        name: "overrides"
   updateStrategy:
     type: "OnDelete"
   volumeClaimTemplates:

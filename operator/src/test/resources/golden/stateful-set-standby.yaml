@@ -31,7 +31,9 @@ spec:
     metadata:
       annotations:
         metastore.io/auto-repair: "true"
-        metastore.io/template: "1dc261812c70024f"
+        metastore.io/leader-zones: "true"
+        metastore.io/template: "745a3c3eff15f783"
+        metastore.io/template-base: "0f21e7782413cef3"
       labels:
         app.kubernetes.io/component: "member"
         app.kubernetes.io/instance: "second"
@@ -92,7 +94,7 @@ spec:
               name: "second-join"
               optional: false
         - name: "JDK_JAVA_OPTIONS"
-          value: "-Dmetastore.auto-repair=true -Dmetastore.leader-priority-file=/etc/metastore/leader/priority"
+          value: "-Dmetastore.auto-repair=true -Dmetastore.override-file=/etc/metastore/settings/overrides"
         image: "example.com/metastore:1.2.3"
         livenessProbe:
           failureThreshold: 6
@@ -146,8 +148,8 @@ spec:
           name: "tmp"
         - mountPath: "/etc/metastore/tls"
           name: "tls"
-        - mountPath: "/etc/metastore/leader"
-          name: "priority"
+        - mountPath: "/etc/metastore/settings"
+          name: "overrides"
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -177,9 +179,9 @@ spec:
           items:
           - fieldRef:
               apiVersion: "v1"
-              fieldPath: "metadata.annotations['metastore.io/leader-priority']"
-            path: "priority"
-        name: "priority"
+              fieldPath: "metadata.annotations['metastore.io/overrides']"
+            path: "overrides"
+        name: "overrides"
   updateStrategy:
     type: "OnDelete"
   volumeClaimTemplates:

@@ -32,6 +32,7 @@ spec:
       annotations:
         metastore.io/auto-repair: "true"
         metastore.io/template: "47813f18c7720f65"
+        metastore.io/template-base: "d95b70d46d0ae472"
       labels:
         app.kubernetes.io/component: "member"
         app.kubernetes.io/instance: "secure"
@@ -93,7 +94,7 @@ spec:
               name: "secure-join"
               optional: false
         - name: "JDK_JAVA_OPTIONS"
-          value: "-Dmetastore.auto-repair=true"
+          value: "-Dmetastore.auto-repair=true -Dmetastore.override-file=/etc/metastore/settings/overrides"
         image: "example.com/metastore:1.2.3"
         livenessProbe:
           failureThreshold: 6
@@ -147,6 +148,8 @@ spec:
           name: "tmp"
         - mountPath: "/etc/metastore/tls"
           name: "tls"
+        - mountPath: "/etc/metastore/settings"
+          name: "overrides"
       enableServiceLinks: false
       securityContext:
         fsGroup: 10001
@@ -172,6 +175,13 @@ spec:
       - name: "tls"
         secret:
           secretName: "secure-tls"
+      - downwardAPI:
+          items:
+          - fieldRef:
+              apiVersion: "v1"
+              fieldPath: "metadata.annotations['metastore.io/overrides']"
+            path: "overrides"
+        name: "overrides"
   updateStrategy:
     type: "OnDelete"
   volumeClaimTemplates:

@@ -16,7 +16,6 @@ import io.metastore.raft.Peer;
 import io.metastore.raft.ReadMode;
 import io.metastore.watch.WatchLimits;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,9 +62,7 @@ final class NodeSettingsMapping {
                         timeoutMillis,
                         values.flag("auto-repair")),
                 new Placement(
-                        values.count("leader-priority"),
-                        values.given("leader-priority-file").map(Path::of).orElse(null),
-                        values.flag("learner-serves-clients")),
+                        values.count("leader-priority"), values.flag("learner-serves-clients")),
                 values.whole("snapshot-count"),
                 values.count("max-txn-ops"),
                 values.millis("warning-apply-duration"),

@@ -150,7 +150,7 @@ final class MemberGateTest {
 
     @Test
     void a_learner_that_serves_clients_serves_everything_and_is_ready() throws Exception {
-        start(SoloMember.learner(new Placement(0, null, true)));
+        start(SoloMember.learner(new Placement(0, true)));
         var gate = services.callers().gate();
         var probe =
                 new KvProbe(

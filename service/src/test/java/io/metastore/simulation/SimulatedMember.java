@@ -237,7 +237,7 @@ final class SimulatedMember {
                 ProposalLimits.of(1 << 20, REQUEST_MILLIS_MAX, 64 << 20, 32_768, 16 << 20),
                 new WatchLimits(1_000, 100, 4, 2_000, 500, 5, 500, 3, 500, 100, 3_000_000_000L),
                 new ReconfigurationRules(false, 3, REQUEST_MILLIS_MAX, cluster.hasAutoRepair()),
-                new Placement(leaderPriority, null, false),
+                new Placement(leaderPriority, false),
                 SNAPSHOT_ENTRIES,
                 128,
                 Long.MAX_VALUE / 2_000_000,

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
@@ -46,17 +47,35 @@ public final class MemberPods {
 
     /** The image of the member in a pod, which may have other containers too. */
     public static String image(PodSpec pod) {
+        return member(pod).getImage();
+    }
+
+    /** The flags of the member in a pod, by their names. */
+    public static Map<String, String> flags(PodSpec pod) {
+        Map<String, String> flags = new TreeMap<>();
+        for (String argument : member(pod).getArgs()) {
+            int equals = argument.indexOf('=');
+            if (argument.startsWith("--") && equals > 0) {
+                flags.put(argument.substring(2, equals), argument.substring(equals + 1));
+            }
+        }
+        return flags;
+    }
+
+    private static Container member(PodSpec pod) {
         return pod.getContainers().stream()
                 .filter(container -> MemberContainer.NAME.equals(container.getName()))
                 .findFirst()
-                .orElse(pod.getContainers().get(0))
-                .getImage();
+                .orElse(pod.getContainers().get(0));
     }
 
     static PodTemplateSpec template(MetaStoreCluster cluster, Images images) {
         PodTemplateSpec template = bare(cluster, images);
         Map<String, String> annotations = new TreeMap<>(template.getMetadata().getAnnotations());
         annotations.put(Names.TEMPLATE_ANNOTATION, templateId(template));
+        PodTemplateSpec base = bare(cluster, images);
+        member(base.getSpec()).setArgs(List.of());
+        annotations.put(Names.BASE_ANNOTATION, templateId(base));
         template.getMetadata().setAnnotations(annotations);
         MemberProperties.addProperties(cluster.getSpec(), template);
         Standbys.addToken(cluster, template);

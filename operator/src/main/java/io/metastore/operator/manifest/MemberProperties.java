@@ -17,13 +17,16 @@ public final class MemberProperties {
     /** On pods: whether their members are told to repair themselves. */
     public static final String REPAIR_ANNOTATION = "metastore.io/auto-repair";
 
-    /** On pods: the priority of their members. The kubelet copies it into a file. */
-    public static final String PRIORITY_ANNOTATION = "metastore.io/leader-priority";
+    /** On pods: settings in JSON. The kubelet copies them into the member's override file. */
+    public static final String OVERRIDES_ANNOTATION = "metastore.io/overrides";
+
+    /** In the digest, because pods of earlier operators have no override file for a priority. */
+    private static final String ZONES_ANNOTATION = "metastore.io/leader-zones";
 
     private static final String VARIABLE = "JDK_JAVA_OPTIONS";
     private static final String USERS_VARIABLE = "USER_" + VARIABLE;
-    private static final String PRIORITY = "priority";
-    private static final String MOUNT = "/etc/metastore/leader";
+    private static final String OVERRIDES = "overrides";
+    private static final String MOUNT = "/etc/metastore/settings";
 
     private MemberProperties() {}
 
@@ -33,25 +36,29 @@ public final class MemberProperties {
             pod.getMetadata().getAnnotations().put(REPAIR_ANNOTATION, "false");
         }
         if (!spec.leaderZonesOrEmpty().isEmpty()) {
-            pod.getSpec()
-                    .getVolumes()
-                    .add(
-                            new VolumeBuilder()
-                                    .withName(PRIORITY)
-                                    .withNewDownwardAPI()
-                                    .addNewItem()
-                                    .withPath(PRIORITY)
-                                    .withNewFieldRef(
-                                            "v1",
-                                            "metadata.annotations['%s']"
-                                                    .formatted(PRIORITY_ANNOTATION))
-                                    .endItem()
-                                    .endDownwardAPI()
-                                    .build());
-            member(pod)
-                    .getVolumeMounts()
-                    .add(new VolumeMountBuilder().withName(PRIORITY).withMountPath(MOUNT).build());
+            pod.getMetadata().getAnnotations().put(ZONES_ANNOTATION, "true");
         }
+    }
+
+    private static void mountOverrides(PodTemplateSpec pod) {
+        pod.getSpec()
+                .getVolumes()
+                .add(
+                        new VolumeBuilder()
+                                .withName(OVERRIDES)
+                                .withNewDownwardAPI()
+                                .addNewItem()
+                                .withPath(OVERRIDES)
+                                .withNewFieldRef(
+                                        "v1",
+                                        "metadata.annotations['%s']"
+                                                .formatted(OVERRIDES_ANNOTATION))
+                                .endItem()
+                                .endDownwardAPI()
+                                .build());
+        member(pod)
+                .getVolumeMounts()
+                .add(new VolumeMountBuilder().withName(OVERRIDES).withMountPath(MOUNT).build());
     }
 
     /**
@@ -64,12 +71,9 @@ public final class MemberProperties {
             pod.getMetadata().getAnnotations().put(REPAIR_ANNOTATION, "true");
             options.add("-Dmetastore.auto-repair=true");
         }
-        if (!spec.leaderZonesOrEmpty().isEmpty()) {
-            options.add("-Dmetastore.leader-priority-file=" + MOUNT + "/" + PRIORITY);
-        }
-        if (!options.isEmpty()) {
-            set(member(pod), String.join(" ", options));
-        }
+        mountOverrides(pod);
+        options.add("-Dmetastore.override-file=" + MOUNT + "/" + OVERRIDES);
+        set(member(pod), String.join(" ", options));
     }
 
     /** Kubernetes expands the reference to the user's own options, wherever they come from. */

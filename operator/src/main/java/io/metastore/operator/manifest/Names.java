@@ -20,6 +20,9 @@ public record Names(String namespace, String cluster, boolean tls) {
     /** On pods: digest of the template that they were created from. */
     public static final String TEMPLATE_ANNOTATION = "metastore.io/template";
 
+    /** The digest of a template without the flags of its member. */
+    public static final String BASE_ANNOTATION = "metastore.io/template-base";
+
     /** On claims: ID of the member whose data the volume contains, in hexadecimal. */
     public static final String MEMBER_ANNOTATION = "metastore.io/member-id";
 

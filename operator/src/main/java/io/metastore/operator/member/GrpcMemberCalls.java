@@ -5,7 +5,9 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.CheckOverridesRequest;
 import io.metastore.api.admin.FinishUpgradeRequest;
+import io.metastore.api.admin.SettingsGrpc;
 import io.metastore.api.admin.StandbyStatusRequest;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
@@ -22,6 +24,7 @@ import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.operator.api.AuthSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -199,6 +202,18 @@ public final class GrpcMemberCalls implements MemberCalls {
                 channel ->
                         admin(channel, CHANGE_MILLIS_MAX)
                                 .finishUpgrade(FinishUpgradeRequest.getDefaultInstance()));
+    }
+
+    @Override
+    public boolean acceptsOverrides(MemberAddress address, Map<String, String> values) {
+        var request = CheckOverridesRequest.newBuilder().putAllValues(values).build();
+        return question(
+                        address,
+                        channel ->
+                                SettingsGrpc.newBlockingStub(channel)
+                                        .withDeadlineAfter(CHANGE_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                                        .checkOverrides(request))
+                .isPresent();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.metastore.operator.member;
 
 import io.metastore.operator.api.AuthSpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The calls that the operator makes to members. */
@@ -50,4 +51,9 @@ public interface MemberCalls {
      *     the next time
      */
     void secure(MemberAddress address, AuthSpec auth);
+
+    /**
+     * Whether the member would take these settings from its override file; false if it cannot tell.
+     */
+    boolean acceptsOverrides(MemberAddress address, Map<String, String> values);
 }

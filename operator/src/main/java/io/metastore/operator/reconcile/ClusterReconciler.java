@@ -84,6 +84,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
     private final StepTaker stepTaker;
     private final BackupScheduler backupScheduler;
     private final SiteKeeper sites;
+    private final PodSettings settings;
     private final Reporter reporter;
 
     ClusterReconciler(
@@ -92,7 +93,9 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
             StepTaker stepTaker,
             BackupScheduler backupScheduler,
             SiteKeeper sites,
+            PodSettings settings,
             Reporter reporter) {
+        this.settings = settings;
         this.sites = sites;
         this.security = security;
         this.observer = observer;
@@ -158,6 +161,9 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
         }
         Optional<String> certificates = security.keepCertificates(cluster);
         Observation observation = observer.observe(cluster);
+        if (settings.update(cluster, observation)) {
+            observation = observer.observe(cluster);
+        }
         SiteState site = sites.keep(cluster, observation);
         Outcome outcome =
                 act(Planner.next(observation.state()), cluster, observation)

@@ -1,13 +1,9 @@
 package io.metastore.operator.reconcile;
 
-import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.metastore.operator.api.MetaStoreCluster;
-import io.metastore.operator.manifest.MemberProperties;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.ObservedState;
@@ -26,7 +22,6 @@ final class LeaderZones {
     static final String CONDITION = "LeaderInZone";
 
     private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
-    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
     private final KubernetesClient client;
 
@@ -89,20 +84,12 @@ final class LeaderZones {
                 .orElse("");
     }
 
-    /** With the UID, the patch fails for a newer pod of the same name, which may be elsewhere. */
     private void annotate(Pod pod, int priority) {
         String value = String.valueOf(priority);
-        ObjectMeta metadata = pod.getMetadata();
-        if (!value.equals(metadata.getAnnotations().get(MemberProperties.PRIORITY_ANNOTATION))
-                && metadata.getDeletionTimestamp() == null) {
-            client.resource(pod)
-                    .patch(
-                            MERGE,
-                            "{\"metadata\":{\"uid\":\"%s\",\"annotations\":{\"%s\":\"%s\"}}}"
-                                    .formatted(
-                                            metadata.getUid(),
-                                            MemberProperties.PRIORITY_ANNOTATION,
-                                            value));
+        Map<String, String> overrides = PodSettings.overrides(pod);
+        if (!value.equals(overrides.put(PodSettings.PRIORITY, value))
+                && pod.getMetadata().getDeletionTimestamp() == null) {
+            PodSettings.write(client, pod, overrides, Map.of());
         }
     }
 

@@ -153,7 +153,26 @@ final class OperatorIT {
                         "servicemonitor.monitoring.coreos.com/demo");
         assertThat(httpStatus("demo-client.default")).contains("404");
         assertThat(httpStatus("other.example.com")).contains("421");
+        aLimitChangesWithoutARestart();
         anotherImageIsCheckedByAJob();
+    }
+
+    private static void aLimitChangesWithoutARestart() throws Exception {
+        List<String> before = KubeLab.uids(lab.members(NAME));
+        URI settings = URI.create("http://" + lab.addressOf("demo-0") + "/api/v1/settings");
+        lab.patch(NAME, "{\"options\":{\"max-txn-ops\":\"200\"}}");
+
+        lab.await("the new limit", () -> page(settings).contains("\"max-txn-ops\":\"200\""));
+        lab.await("no further step", () -> lab.isSettled(NAME, 1));
+        assertThat(KubeLab.uids(lab.members(NAME))).isEqualTo(before);
+    }
+
+    private static String page(URI url) {
+        try (var in = url.toURL().openStream()) {
+            return new String(in.readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            return e.toString();
+        }
     }
 
     /** With {@code OnDelete}, the member keeps running. */

@@ -234,7 +234,9 @@ final class ManifestTest {
         assertThat(variables(MemberPods.template(cluster(spec), IMAGES)))
                 .endsWith(
                         "USER_JDK_JAVA_OPTIONS=-Da=b",
-                        "JDK_JAVA_OPTIONS=-Dmetastore.auto-repair=true $(USER_JDK_JAVA_OPTIONS)");
+                        "JDK_JAVA_OPTIONS=-Dmetastore.auto-repair=true"
+                                + " -Dmetastore.override-file=/etc/metastore/settings/overrides"
+                                + " $(USER_JDK_JAVA_OPTIONS)");
         assertThat(
                         variables(
                                 MemberPods.template(

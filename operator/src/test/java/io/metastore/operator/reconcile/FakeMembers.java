@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,10 @@ final class FakeMembers implements MemberCalls {
 
     @Nullable AuthSpec secured;
     int level;
+
+    /** The settings that the members can change; empty for programs that change none. */
+    Set<String> reloadable = Set.of();
+
     MemberDuties duties = MemberDuties.NONE;
     ModeReport mode = ModeReport.UNSUPPORTED;
 
@@ -104,6 +109,11 @@ final class FakeMembers implements MemberCalls {
     @Override
     public synchronized Optional<ModeReport> mode(MemberAddress address) {
         return Optional.of(mode);
+    }
+
+    @Override
+    public boolean acceptsOverrides(MemberAddress address, Map<String, String> values) {
+        return !reloadable.isEmpty() && reloadable.containsAll(values.keySet());
     }
 
     @Override

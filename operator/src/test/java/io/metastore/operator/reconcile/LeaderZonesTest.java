@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.metastore.operator.manifest.MemberProperties;
 import io.metastore.operator.member.MemberDuties;
 import java.util.List;
 import java.util.Set;
@@ -42,11 +41,7 @@ final class LeaderZonesTest extends ReconcilerFixture {
 
     private List<String> priorities() {
         return client.pods().inNamespace("team").list().getItems().stream()
-                .map(
-                        pod ->
-                                pod.getMetadata()
-                                        .getAnnotations()
-                                        .get(MemberProperties.PRIORITY_ANNOTATION))
+                .map(pod -> PodSettings.overrides(pod).get(PodSettings.PRIORITY))
                 .toList();
     }
 
@@ -65,6 +60,16 @@ final class LeaderZonesTest extends ReconcilerFixture {
         reconcile();
         assertThat(priorities()).containsOnly("1");
         assertThat(conditionOf("LeaderInZone").getMessage()).contains("wset", "east, west, north");
+    }
+
+    @Test
+    void other_settings_change_beside_the_priorities() {
+        members.reloadable = Set.of("log-level", "leader-priority");
+        specify("{replicas: 3, leaderZones: [west, east], options: {log-level: warn}}");
+        settle();
+        assertThat(priorities()).containsExactly("2", "3", "1");
+        assertThat(client.pods().inNamespace("team").list().getItems())
+                .allMatch(pod -> PodSettings.overrides(pod).containsKey("log-level"));
     }
 
     @Test

@@ -93,6 +93,7 @@ abstract class ReconcilerFixture {
                         new StepTaker(new KubernetesSteps(client, images, clock), members),
                         new BackupScheduler(client, clock),
                         new SiteKeeper(client, members, images),
+                        new PodSettings(client, members, new Events(client, metrics, clock)),
                         new Reporter(
                                 new Journal(new Events(client, metrics, clock), metrics),
                                 new StatusFactory(clock),

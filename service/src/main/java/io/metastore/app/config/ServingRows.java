@@ -33,7 +33,6 @@ final class ServingRows {
             read-mode|choice index/lease|index|EFFECTIVE|How the leader confirms its leadership before a linearizable read: index asks a majority, lease relies on the clocks of the members.
             override-file|path||EFFECTIVE|YAML file with reloadable settings, which override all other sources. The member reloads by itself when the file changes. A missing file counts as empty.
             leader-priority|int 0 1000000|1|RELOADABLE|The leader hands over to a voter with a higher number that has kept up for 30 s. Use 0 for a member that should not lead; it still can if it is needed.
-            leader-priority-file|path||EFFECTIVE|File with a number that overrides leader-priority. It is read again every second, so the priority can change without a restart.
             learner-serves-clients|bool|false|EFFECTIVE|As a learner, this member also serves watches, linearizable reads and writes, and counts as ready. That makes it a read replica.
             id|int 1 7||EFFECTIVE|Position of this member in --cluster, starting with 1. Its name becomes node<id>.
             cluster|urls||EFFECTIVE|Peer URLs of all members in order. Replaces name, initial-cluster and initial-advertise-peer-urls.

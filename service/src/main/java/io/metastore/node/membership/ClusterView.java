@@ -117,10 +117,6 @@ public final class ClusterView {
         return learner && !placement.learnerServesClients();
     }
 
-    Placement placement() {
-        return placement;
-    }
-
     /** The present leader priority of this member. */
     public int leaderPriority() {
         return leaderPriority;

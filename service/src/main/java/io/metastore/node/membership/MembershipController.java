@@ -14,7 +14,6 @@ import io.metastore.peer.PromotionCheckResponse;
 import io.metastore.peer.RaftMembershipResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.Peer;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +89,6 @@ public final class MembershipController {
                 new ClusterMonitor(cluster, health, leadership, alarms, environment);
         CorruptMembers corrupt =
                 new CorruptMembers(cluster, health, leadership, this::moveTo, clearCorrupt);
-        followPriorityFile();
         timer.every(PeerHealth.TICK_MILLIS, health::tick);
         timer.every(RemovalDetector.TICK_MILLIS, removal::tick);
         timer.every(ClusterMonitor.TICK_MILLIS, monitor::tick);
@@ -101,20 +99,6 @@ public final class MembershipController {
                     timer.every(CorruptMembers.TICK_MILLIS, corrupt::tick);
                     timer.every(LeaderPlacement.TICK_MILLIS, placement::tick);
                 });
-    }
-
-    private void followPriorityFile() {
-        Path path = cluster.placement().leaderPriorityFile();
-        if (path != null) {
-            var file =
-                    new PriorityFile(
-                            path,
-                            cluster.placement().leaderPriority(),
-                            cluster::setLeaderPriority,
-                            environment.events()::happened);
-            file.tick();
-            environment.background().every(PriorityFile.TICK_MILLIS, file::tick);
-        }
     }
 
     /** Follows a change of the member list; apply thread. */
