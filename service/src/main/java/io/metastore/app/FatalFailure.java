@@ -18,13 +18,20 @@ final class FatalFailure {
 
     private FatalFailure() {}
 
-    static void stop(Throwable cause) {
+    /**
+     * @param repairs whether the process stays, and asks for a successor if the cause is damage
+     */
+    static void stop(Throwable cause, boolean repairs) {
         if (!CAUSE.compareAndSet(null, cause)) {
             return;
         }
         if (cause instanceof MemberRemovedException) {
             // Nothing is wrong with the program, so there is nothing to trace.
             LOG.fatal(cause.getMessage());
+        } else if (repairs && StoppedRepair.isDamage(StoppedRepair.causes(cause, null), false)) {
+            LOG.fatal(
+                    "this member is damaged, and stops to ask for its repair. Leave its files alone unless that is refused. The damage: "
+                            + cause.getMessage());
         } else {
             LOG.fatal("this member cannot continue and is stopping: " + cause.getMessage(), cause);
         }

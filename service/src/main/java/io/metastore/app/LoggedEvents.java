@@ -33,7 +33,7 @@ final class LoggedEvents implements NodeEvents {
         if (cause instanceof MemberRemovedException) {
             MemberIdentity.removed(config);
         }
-        FatalFailure.stop(cause);
+        FatalFailure.stop(cause, config.values().flag("auto-repair"));
     }
 
     @Override

@@ -34,7 +34,20 @@ final class MemberEvents {
                 changes(old, member).forEach(text -> lines.add(line(member, text)));
             }
         }
-        known.values().forEach(gone -> lines.add(line(gone, " was removed; " + count() + " left")));
+        for (Member gone : known.values()) {
+            // The successor of a repaired member has its name.
+            boolean replaced =
+                    told.stream()
+                            .anyMatch(
+                                    member ->
+                                            member.getPeerURLsList()
+                                                    .equals(gone.getPeerURLsList()));
+            String text =
+                    replaced
+                            ? " has been replaced under a new ID"
+                            : " was removed; " + count() + " left";
+            lines.add(line(gone, text));
+        }
         return lines;
     }
 

@@ -136,6 +136,26 @@ final class EtcdSwitchTest {
     }
 
     @Test
+    void a_primary_that_has_lost_its_majority_does_not_prevent_a_promotion() throws Exception {
+        running.get(0).kill();
+        var promote =
+                List.of("standby", "promote", "--accept-data-loss", "--endpoints=" + target.url);
+
+        assertEnds(new BackgroundRun(running, promote), 1, "still responds");
+        etcd.leader = 0;
+        assertEnds(new BackgroundRun(running, promote), 0, "");
+    }
+
+    @Test
+    void a_follower_that_stands_by_says_if_it_could_not_take_over() {
+        etcd.stop(1);
+
+        BackgroundRun spare = start("follow", 1);
+
+        spare.await("complains", () -> spare.run.err().contains("cannot follow: "));
+    }
+
+    @Test
     void an_old_metastore_is_not_taken_for_etcd() throws Exception {
         etcd.oldMetaStore = true;
 

@@ -50,6 +50,7 @@ final class FakeEtcd implements AutoCloseable {
     volatile boolean cutOff;
 
     volatile boolean oldMetaStore;
+    volatile long leader = 1;
 
     /** Whether another cluster answers at their addresses. */
     volatile BooleanSupplier replaced = () -> false;
@@ -136,6 +137,7 @@ final class FakeEtcd implements AutoCloseable {
 
     private StatusResponse status(long id) {
         return StatusResponse.newBuilder()
+                .setLeader(leader)
                 .setHeader(
                         ResponseHeader.newBuilder()
                                 .setClusterId(

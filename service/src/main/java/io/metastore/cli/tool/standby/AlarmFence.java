@@ -230,7 +230,10 @@ final class AlarmFence implements Fence {
         if (!announced) {
             announced = true;
             console.print(
-                    "Stop all members of etcd now. The standby has everything, and is promoted as soon as etcd is gone.\n");
+                    (stop.command().isEmpty()
+                                    ? "Stop all members of etcd now."
+                                    : "Running --stop-command.")
+                            + " The standby has everything, and is promoted as soon as etcd is gone.\n");
             if (!stop.command().isEmpty()) {
                 stopping = new ProcessBuilder("sh", "-c", stop.command()).inheritIO().start();
             }

@@ -50,6 +50,7 @@ final class Follower {
     private long otherNanos;
     private boolean wasStandby;
     private boolean standsBy;
+    private boolean hasReachedSource;
     private int breaks;
 
     Follower(Sites sites, Backup backup, Path work, FollowerStatus status) {
@@ -64,10 +65,15 @@ final class Follower {
         while (true) {
             try {
                 StandbyStatusResponse seen = sites.target().statusUnlessEtcd();
-                if (seen == null || seen.getImportBytesMax() == 0) {
+                if (seen == null) {
                     throw new WrongTarget(
                             sites.target()
-                                    + " cannot be a standby. It must be MetaStore; after an upgrade, run metastore upgrade finish");
+                                    + " is etcd, which cannot be a standby. --from names the source, and --endpoints the standby");
+                }
+                if (seen.getImportBytesMax() == 0) {
+                    throw new WrongTarget(
+                            sites.target()
+                                    + " cannot be a standby yet. Upgrade it, and run metastore upgrade finish");
                 }
                 status.seen(seen);
                 boolean primary = seen.getState().getMode() == Mode.PRIMARY;
@@ -78,6 +84,11 @@ final class Follower {
                 wasStandby = !primary;
                 if (isFree(seen.getState()) && !follow(seen)) {
                     return BROKEN;
+                }
+                if (standsBy && !hasReachedSource) {
+                    // Wrong flags must not show only when the other follower is gone.
+                    var unused = sites.source().memberStatus();
+                    hasReachedSource = true;
                 }
             } catch (WrongTarget e) {
                 throw new ToolFailure(String.valueOf(e.getMessage()), e);
@@ -188,7 +199,7 @@ final class Follower {
                 && (state.getEpoch() != 0 || target.getRevision() > 1)) {
             throw new WrongTarget(
                     sites.target()
-                            + " is a primary that has been used. Only an empty cluster can become a standby");
+                            + " is a primary that has been used. Only an empty cluster can become a standby. Before you empty an old primary, run metastore standby lost");
         }
         long id = sites.source().memberStatus().getHeader().getClusterId();
         if (id == target.getClusterId()) {

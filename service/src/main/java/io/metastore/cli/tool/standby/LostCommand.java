@@ -45,7 +45,8 @@ final class LostCommand implements Callable<Integer> {
 
     @Option(
             names = "--events",
-            description = "Print every change with its revision, deletions too. Needs the history.")
+            description =
+                    "Print every change of a key with its revision, deletions too. Needs the history.")
     private boolean events;
 
     @Option(
@@ -71,8 +72,9 @@ final class LostCommand implements Callable<Integer> {
             ResponseHeader now = old.memberStatus().getHeader();
             long common = after > 0 ? after : promotedAt(sites, now.getClusterId());
             long last = now.getRevision();
+            note("changes of users and roles are not shown");
             if (last <= common) {
-                note("nothing is lost: %s is at revision %d".formatted(old, last));
+                note("no key is lost: %s is at revision %d".formatted(old, last));
                 return ExitCode.OK;
             }
             boolean history = PastEvents.read(old, common + 1, last, this::event);

@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.etcdserverpb.StatusRequest;
+import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.connection.Connection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
@@ -15,9 +16,9 @@ import javax.net.ssl.SSLException;
 /**
  * Whether a member of a certain cluster runs at an address.
  *
- * @param header of its status; the default instance if it has given none
+ * @param status the default instance if it has given none
  */
-record Probe(Endpoint endpoint, Presence presence, ResponseHeader header) {
+record Probe(Endpoint endpoint, Presence presence, StatusResponse status) {
     enum Presence {
         /** It answers, if only to reject the request or the certificate. */
         RUNNING,
@@ -30,16 +31,15 @@ record Probe(Endpoint endpoint, Presence presence, ResponseHeader header) {
     /** On a new connection, because a member that is stopping keeps its old ones for a while. */
     static Probe of(ConnectionOptions options, Endpoint endpoint, long clusterId) {
         try (Connection member = options.connect(endpoint)) {
-            ResponseHeader header =
+            StatusResponse status =
                     options.limited(MaintenanceGrpc.newBlockingStub(member.channel()))
-                            .status(StatusRequest.getDefaultInstance())
-                            .getHeader();
-            return header.getClusterId() == clusterId
-                    ? new Probe(endpoint, Presence.RUNNING, header)
-                    : new Probe(endpoint, Presence.GONE, ResponseHeader.getDefaultInstance());
+                            .status(StatusRequest.getDefaultInstance());
+            return status.getHeader().getClusterId() == clusterId
+                    ? new Probe(endpoint, Presence.RUNNING, status)
+                    : new Probe(endpoint, Presence.GONE, StatusResponse.getDefaultInstance());
         } catch (StatusRuntimeException e) {
             return new Probe(
-                    endpoint, presence(e.getStatus()), ResponseHeader.getDefaultInstance());
+                    endpoint, presence(e.getStatus()), StatusResponse.getDefaultInstance());
         }
     }
 
@@ -67,6 +67,15 @@ record Probe(Endpoint endpoint, Presence presence, ResponseHeader header) {
     }
 
     boolean hasStatus() {
-        return header.getClusterId() != 0;
+        return header().getClusterId() != 0;
+    }
+
+    ResponseHeader header() {
+        return status.getHeader();
+    }
+
+    /** False only if the member is not there, or says that its cluster has no leader. */
+    boolean mayTakeWrites() {
+        return isRunning() && (!hasStatus() || status.getLeader() != 0);
     }
 }

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,19 +54,24 @@ final class Site implements AutoCloseable {
                     .map(EtcdError::message)
                     .collect(Collectors.toUnmodifiableSet());
 
+    private static final Pattern FLAGS =
+            Pattern.compile("--(cacert|cert|key|user|password|insecure-skip-tls-verify)\\b");
+
     /** The same members with each user that may be right. */
     private final List<ConnectionOptions> users;
 
     private final List<Endpoint> endpoints;
+    private final String flagPrefix;
     private int user;
     private int endpoint;
     private @Nullable Connection connection;
 
     Site(ConnectionOptions options) {
-        this(List.of(options));
+        this(List.of(options), "--");
     }
 
-    private Site(List<ConnectionOptions> users) {
+    private Site(List<ConnectionOptions> users, String flagPrefix) {
+        this.flagPrefix = flagPrefix;
         this.users = users;
         this.endpoints = options().endpoints();
         // Wrong flags and unreadable certificates do not get better by trying again.
@@ -74,7 +80,12 @@ final class Site implements AutoCloseable {
 
     /** A standby has the users of its primary, from the first copy on. */
     static Site ofStandby(ConnectionOptions options, ConnectionOptions primary) {
-        return new Site(List.of(options, options.withUserOf(primary)));
+        return new Site(List.of(options, options.withUserOf(primary)), "--");
+    }
+
+    /** The cluster of {@code --from}, whose flags have other names. */
+    static Site ofSource(ConnectionOptions options) {
+        return new Site(List.of(options), "--from-");
     }
 
     ConnectionOptions options() {
@@ -124,7 +135,14 @@ final class Site implements AutoCloseable {
 
     /** Explains a failure. The next request goes to another member, or as another user. */
     ToolFailure failed(StatusRuntimeException cause) {
-        ToolFailure failure = connection().failure(cause);
+        String reason = String.valueOf(connection().failure(cause).getMessage());
+        boolean denied =
+                EtcdError.PERMISSION_DENIED.message().equals(cause.getStatus().getDescription());
+        var failure =
+                new ToolFailure(
+                        FLAGS.matcher(reason).replaceAll(flagPrefix + "$1")
+                                + (denied ? "; the user needs the role root" : ""),
+                        cause);
         if (WRONG_USER.contains(String.valueOf(cause.getStatus().getDescription()))) {
             user++;
             close();

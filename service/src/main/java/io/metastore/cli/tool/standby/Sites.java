@@ -6,7 +6,7 @@ import io.metastore.cli.tool.connection.ConnectionOptions;
 record Sites(Site source, Site target) implements AutoCloseable {
     static Sites of(SourceOptions from, ConnectionOptions target) {
         ConnectionOptions source = from.with(target);
-        return new Sites(new Site(source), Site.ofStandby(target, source));
+        return new Sites(Site.ofSource(source), Site.ofStandby(target, source));
     }
 
     @Override

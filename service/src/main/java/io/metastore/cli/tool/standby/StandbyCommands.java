@@ -136,7 +136,7 @@ public final class StandbyCommands {
                         .print(
                                 """
                                 %s is the primary, at revision %d. It has the changes of %s up to revision %d.
-                                Keep all clients away from the old primary: it takes writes if it returns. Then see what only it has:
+                                Keep all clients away from the old primary: it takes writes if it returns. Then see what only it has, with your flags for TLS and users:
                                   metastore standby lost --from %s --endpoints %s
                                 """
                                         .formatted(
@@ -167,15 +167,25 @@ public final class StandbyCommands {
         /** No data arrives from a running primary either, if no follower runs. */
         private void requireNoPrimary(StandbyState state) {
             for (String url : state.getPrimary().split(",", -1)) {
-                Probe probe = Probe.of(cluster, Endpoint.parse(url), state.getPrimaryClusterId());
-                if (probe.isRunning() && !isStandby(probe.endpoint())) {
+                ConnectionOptions there = optionsFor(Endpoint.parse(url));
+                Probe probe =
+                        Probe.of(there, there.endpoints().get(0), state.getPrimaryClusterId());
+                if (probe.mayTakeWrites() && !isStandby(there)) {
                     throw stillResponds(url);
                 }
             }
         }
 
-        private boolean isStandby(Endpoint endpoint) {
-            try (var other = new Site(cluster.at(List.of(endpoint)))) {
+        /** Whoever uses TLS does not want the password to go to a member without it. */
+        private ConnectionOptions optionsFor(Endpoint member) {
+            ConnectionOptions there = cluster.at(List.of(member));
+            boolean exposed =
+                    cluster.endpoints().get(0).usesTls() && !there.endpoints().get(0).usesTls();
+            return exposed ? there.withUserOf(new ConnectionOptions()) : there;
+        }
+
+        private static boolean isStandby(ConnectionOptions member) {
+            try (var other = new Site(member)) {
                 return other.status().getState().getMode() != Mode.PRIMARY;
             } catch (ToolFailure unknown) {
                 return false;

@@ -5,6 +5,7 @@ import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.cli.etcdctl.flags.Terminal;
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.Reasons;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
@@ -128,7 +129,14 @@ final class SwitchCommand implements Callable<Integer> {
                 return ExitCode.OK;
             }
             confirm();
-            try (WorkDirectory directory = work.open()) {
+            var reminder =
+                    new ExitHook(
+                            () ->
+                                    context.console()
+                                            .error(
+                                                    "interrupted; writes may be blocked. Repeat the command, or undo it with --abort"));
+            try (reminder;
+                    WorkDirectory directory = work.open()) {
                 return change.run(timeout, directory.path());
             }
         } catch (Switch.Undecided e) {
