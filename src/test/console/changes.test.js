@@ -76,3 +76,22 @@ test('changes are filtered, and saved as a file', async t => {
   assert.deepEqual([type, key, prev.value], ['delete', '/filtered/b', '1']);
   assert.equal(end, '');
 });
+
+test('the last 15 minutes are two clicks away, and begin with what compaction has left', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.put('/lately/a', '1');
+  await store.compact(await store.put('/lately/a', '2'));
+  await store.put('/lately/b', '1');
+  await open('overview');
+  await page.getByRole('link', {name: 'Changes', exact: true}).click();
+  await page.getByRole('link', {name: 'Last 15 minutes'}).click();
+  await rows(page, '/lately/b').waitFor();
+  await page.getByText('Compaction has removed the changes before revision').waitFor();
+
+  await store.put('/other/c', '1');
+  await rows(page, '/other/c').waitFor();
+  await page.getByLabel('Prefix').fill('/lately/');
+  await page.getByLabel('From revision or time').fill(String(await store.put('/lately/d', '1') - 1));
+  await page.getByRole('button', {name: 'Watch'}).click();
+  await page.getByText('1 change', {exact: true}).waitFor();
+});

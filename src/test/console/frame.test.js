@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import {PAGES} from '../../../service/src/main/resources/console/routes.js';
 import {checkAccessibility, openConsole, test} from './harness.js';
+import {until} from './members.js';
 
 const names = PAGES.map(page => page.name).filter(name => name !== 'key');
 
@@ -73,12 +74,17 @@ test('a question mark lists the shortcuts, and Escape returns to the page', asyn
   await page.getByRole('dialog').waitFor({state: 'detached'});
 });
 
-test('the overview shows what the member does', async t => {
+test('the overview shows what the member did before the page was opened', async t => {
   const {page, store, open} = await openConsole(t);
+  const {samples} = await until('the member has noted writes', async () => {
+    await store.put('/busy', 'x');
+    const {data} = await (await fetch(`${store.url}/api/v1/recent/figures`)).json();
+    return data.samples.length > 1 && data.samples.some(sample => sample.writesPerSecond > 0 && sample.syncMillis > 0) && data;
+  });
   await open('overview');
-  const writes = page.locator('.chart', {hasText: 'Writes'}).locator('output');
-  // The rate needs two samples with writes between them.
-  for (let i = 0; !/^[1-9]|^0\.[1-9]/.test(await writes.textContent()); i++) {
-    await store.put('/busy', String(i));
-  }
+  const writes = page.locator('.chart', {hasText: 'Writes'});
+  await writes.getByText(/\d\/s/).waitFor();
+  assert.ok((await writes.locator('.line').getAttribute('d')).split(/[ML]/).length > samples.length);
+  assert.match(await writes.locator('.scale').textContent(), /^[1-9].*0$/);
+  assert.match(await writes.locator('.axis').textContent(), /^(\d\d:\d\d)+$/);
 });

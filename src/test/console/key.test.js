@@ -136,3 +136,20 @@ test('a conflict and the history have no obstacles', async t => {
   await page.locator('.diff').waitFor();
   await checkAccessibility(page);
 });
+
+test('JSON that is no longer valid is saved only on purpose, and the key says when it was changed', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.put('/pool', '{\n  "pool": 5\n}');
+  await open('key', '/pool');
+  await page.locator('.key-facts time').first().waitFor();
+  const field = await edit(page);
+  assert.equal(await page.locator('.numbered pre').textContent(), '1\n2\n3');
+  await field.fill('{"pool": 50,,}');
+  await page.getByText('This value was valid JSON, and no longer is.').waitFor();
+  await page.keyboard.press('Control+s');
+  assert.equal(await save(page).count(), 0);
+  assert.equal(await store.get('/pool'), '{\n  "pool": 5\n}');
+  await page.getByRole('button', {name: 'Save anyway'}).click();
+  await field.waitFor({state: 'detached'});
+  assert.equal(await store.get('/pool'), '{"pool": 50,,}');
+});

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import {answer, checkAccessibility, envelope, keyPath, openConsole, test} from './harness.js';
+import {until} from './members.js';
 
 const HOSTILE = {
   '<img src=x onerror=alert(1)>': '<img src=x onerror=alert(1)>',
@@ -67,9 +68,8 @@ test('a prefix goes back to an earlier revision after showing the changes', asyn
   await store.del('/back/b');
   await store.put('/back/c', 'new');
   await open('keys', '/back/', `?revision=${revision}`);
-  await page.getByRole('button', {name: 'Put back to a revision'}).first().click();
+  await page.getByRole('button', {name: 'Put back to this revision'}).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('button', {name: 'Show what would change'}).click();
   await dialog.getByText('3 keys change. 1 of them is deleted.').waitFor();
   await dialog.getByRole('button', {name: 'Put back 3 keys'}).click();
   await dialog.waitFor({state: 'detached'});
@@ -172,8 +172,8 @@ test('dialogs have no obstacles', async t => {
   const {page, store, open} = await openConsole(t, {theme: 'dark'});
   await store.put('/dialogs/a', '1');
   await open('keys', '/dialogs/');
-  for (const name of ['Revision and delimiter', 'Export', 'Import', 'Put back to a revision', 'Delete all keys here']) {
-    await page.getByText('More', {exact: true}).click();
+  for (const name of ['Revision and delimiter', 'Export', 'Import', 'Put back to a time', 'Delete all keys here']) {
+    if (name !== 'Put back to a time') await page.getByText('More', {exact: true}).click();
     await page.getByRole('button', {name}).click();
     await page.getByRole('dialog').waitFor();
     await checkAccessibility(page);
@@ -192,4 +192,59 @@ test('a time shows the keys of then, and says when their revision was made', asy
   await page.keyboard.press('Enter');
   await page.getByText(/^Revision [\d,]+ was made on .*\d:\d\d:\d\d/).waitFor();
   assert.equal(await page.getByText('Revision or time').count(), 0);
+});
+
+test('a folder goes back to a time of day with two clicks, and not with Enter', async t => {
+  const {page, store, open} = await openConsole(t);
+  const revision = await store.put('/at-night/a', 'good');
+  const {data: {time}} = await (await fetch(`${store.url}/api/v1/time?revision=${revision}`)).json();
+  await open('keys', '/at-night/');
+  await until('that second is over', () => Date.now() > Date.parse(time) + 1500);
+  await store.put('/at-night/a', 'bad');
+  await page.getByRole('button', {name: 'Put back to a time'}).click();
+  await page.keyboard.type(await page.evaluate(at => new Date(at).toLocaleString('sv'), time));
+  await page.getByText('1 key changes.').waitFor();
+  await page.keyboard.press('Enter');
+  assert.equal(await store.get('/at-night/a'), 'bad');
+  await page.getByRole('button', {name: 'Put back 1 key'}).click();
+  await page.getByRole('dialog').waitFor({state: 'detached'});
+  assert.equal(await store.get('/at-night/a'), 'good');
+});
+
+test('a folder shows its deleted keys, and the deletion has the way back', async t => {
+  const {page, store, open} = await openConsole(t);
+  for (const name of ['lost', 'again']) {
+    await store.put(`/bin/${name}`, 'precious');
+    await store.del(`/bin/${name}`);
+  }
+  await store.put('/bin/again', 'new');
+  await open('keys', '/bin/');
+  await page.getByRole('button', {name: 'Show deleted'}).click();
+  const links = page.getByRole('dialog').getByRole('link');
+  await links.first().waitFor();
+  assert.deepEqual(await links.allTextContents(), ['/bin/lost']);
+  await links.click();
+  await page.getByRole('button', {name: 'Put back', exact: true}).click();
+  await page.getByRole('dialog').getByRole('button', {name: 'Put back'}).click();
+  await page.getByRole('dialog').waitFor({state: 'detached'});
+  assert.equal(await store.get('/bin/lost'), 'precious');
+});
+
+test('a search takes labels and conditions, shows fields, and says what is wrong with them', async t => {
+  const {page, store, open} = await openConsole(t);
+  for (const [name, app, node] of [['a', 'web', 'n7'], ['b', 'web', 'n8'], ['c', 'db', 'n7']]) {
+    await store.put(`/query/${name}`, JSON.stringify({metadata: {labels: {app}}, spec: {node}, phase: `<i>${name}</i>`}));
+  }
+  await store.put('/query/text', 'no object');
+  await open('keys', '/query/');
+  await page.getByRole('button', {name: 'Filter'}).click();
+  await page.getByLabel('Labels').fill('app=web');
+  await page.getByLabel('Conditions').fill('spec.node=n7');
+  await page.getByLabel('Fields to show').fill('phase');
+  await page.keyboard.press('Enter');
+  await page.getByText('1 key found').waitFor();
+  await page.getByRole('row', {name: '/query/a <i>a</i>'}).waitFor();
+  await page.getByLabel('Conditions').fill('spec[x');
+  await page.getByRole('button', {name: 'Search'}).click();
+  await page.getByRole('alert').getByText(/"where"/).waitFor();
 });

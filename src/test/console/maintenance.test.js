@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import {stat} from 'node:fs/promises';
 import {openConsole, test} from './harness.js';
+import {until} from './members.js';
 import {threeMembers} from './three-members.js';
 
 test('the history is compacted at the revision that was confirmed', async t => {
@@ -55,4 +56,25 @@ test('an alarm says what it means, and is cleared', async t => {
   await page.getByRole('dialog').getByRole('button', {name: 'Clear alarms'}).click();
   await page.getByText('There are no alarms.').waitFor();
   await store.put('/not-full', 'x');
+});
+
+test('the timeline has the alarms and compactions of the cluster, and the backups of another member', async t => {
+  const {leader, members: [, follower]} = await threeMembers();
+  const {page, store, open} = await openConsole(t, {url: leader});
+  const alarm = action => store.post('/v3/maintenance/alarm', {action, alarm: 'NOSPACE', memberID: '2'});
+  await (await fetch(`${follower.url}/api/v1/backup`)).arrayBuffer();
+  const revision = await store.put('/timeline', 'x');
+  await store.compact(revision);
+  await alarm('ACTIVATE');
+  await until('the alarm is noted', async () => {
+    const {data} = await (await fetch(`${leader}/api/v1/recent/events`)).json();
+    return data.items.some(({kind, facts}) => kind === 'alarm' && facts['member-id'] === '2')
+      && data.items.some(({kind}) => kind === 'backup');
+  }).finally(() => alarm('DEACTIVATE'));
+  await open('overview');
+  await page.getByRole('button', {name: /^Show all \d+ events/}).click();
+  for (const text of [`${follower.name} sent a backup.`, `The history before revision ${revision} was compacted.`]) {
+    await page.getByRole('list', {name: 'Timeline'}).getByText(text).waitFor();
+  }
+  await page.getByText('The alarm NOSPACE was raised.').first().waitFor();
 });

@@ -8,7 +8,7 @@ test('any member can hand the leadership over', async t => {
   const {page, store, open} = await openConsole(t, {url: follower});
   const {cluster: {leader}, member} = await store.status();
   await open('members');
-  await page.getByText('3 voting members. 1 may fail.').waitFor();
+  await page.getByText('3 voting members. Tolerates one failure.').waitFor();
   await page.getByRole('row', {name: new RegExp(member.id)})
     .getByRole('button', {name: 'Make leader'}).click();
   await page.getByRole('dialog').getByRole('button', {name: 'Make leader'}).click();

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import {openConsole, test} from './harness.js';
 import {threeMembers} from './three-members.js';
 
@@ -7,11 +8,21 @@ test('the console says what is left when members fail, and reads without a leade
   await store.put('/outage', 'x');
   await open('overview');
   await page.getByRole('heading', {name: 'Healthy'}).waitFor();
-  await page.getByText('All 3 members respond. One of them may fail.').waitFor();
+  await page.getByText('All 3 members respond. The cluster tolerates one failure.').waitFor();
 
   await first.kill();
   await page.getByRole('heading', {name: `${first.name} does not respond`}).waitFor();
   await page.getByText('If one more member fails, the cluster is unavailable.').waitFor();
+  await page.getByRole('row', {name: first.name}).getByText(/^since .*\d:\d\d:\d\d/).waitFor();
+  const timeline = page.getByRole('list', {name: 'Timeline'});
+  await timeline.getByText(`${first.name} stopped responding at`).waitFor();
+  await timeline.getByText(new RegExp(`(${second.name}|${third.name}) became the leader`)).first().waitFor();
+  await turnTo('maintenance');
+  await page.getByText('Start it again with its data.').waitFor();
+  assert.equal(await page.locator('.notice.good').count(), 0);
+  await turnTo('locks');
+  await page.getByRole('banner').getByRole('link', {name: `${first.name} does not respond`}).waitFor();
+  await turnTo('overview');
 
   await third.kill();
   await page.getByRole('heading', {name: 'No leader'}).waitFor();

@@ -4,9 +4,9 @@ import {setTimeout as pause} from 'node:timers/promises';
 import {openConsole, test} from './harness.js';
 import {startCluster} from './members.js';
 import {repository} from './repository.js';
-import {Store} from './store.js';
+import {Store, base64} from './store.js';
 
-const SECONDS = 75;
+const SECONDS = 100;
 const KEYS = ['checkout', 'search', 'payments', 'profiles', 'images'].flatMap(service =>
   ['limits', 'flags', 'endpoints', 'release'].map(name => `/services/${service}/${name}`));
 
@@ -17,8 +17,9 @@ async function work(stores, until) {
     await Promise.all(Array.from({length: calls}, async () => {
       const key = KEYS[Math.floor(Math.random() * KEYS.length)];
       const store = stores[i % stores.length];
-      if (Math.random() < 0.4) await store.put(key, `value ${i}`);
-      else await store.get(key);
+      const request = {key: base64(key)};
+      if (Math.random() < 0.4) await store.post('/v3/kv/put', {...request, value: base64(`value ${i}`), ignore_lease: true});
+      else await store.post('/v3/kv/range', request);
     }));
     await pause(50);
   }
@@ -32,8 +33,12 @@ test('the picture of the overview', async t => {
   for (const key of KEYS) await stores[0].put(key, 'x'.repeat(1_000_000), '&ttl=600');
   const watches = await Promise.all(KEYS.map(key => fetch(`${stores[0].url}/api/v1/watch?key=${key}`)));
   t.after(() => Promise.all(watches.map(watch => watch.body.cancel())));
-  const {page, open} = await openConsole(t, {url: cluster.members[0].url, width: 1280, height: 800});
-  await open('overview');
+  const {page, open} = await openConsole(t, {url: cluster.members[0].url, width: 1280, height: 900});
   await work(stores, Date.now() + SECONDS * 1000);
+  await stores[0].compact((await stores[0].status()).revision);
+  await (await fetch(`${stores[1].url}/api/v1/backup`)).arrayBuffer();
+  await open('overview');
+  await page.getByText('sent a backup').waitFor();
+  await page.locator('.chart output', {hasText: '/s'}).first().waitFor();
   await writeFile(repository('docs/console.png'), await page.screenshot());
 });

@@ -36,6 +36,7 @@ test('a standby names its primary and its lag, and shows the data', async t => {
   assert.deepEqual(await buttons(), []);
   await turnTo('locks');
   await page.getByText('Only the primary can do this.').waitFor();
+  await page.getByRole('banner').getByText('Healthy standby').waitFor();
   await turnTo('members');
   await page.getByRole('button', {name: /^Add/}).waitFor();
 

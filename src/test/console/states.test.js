@@ -225,8 +225,7 @@ test('a read-only console shows what it would change, and changes nothing', asyn
   await open('keys', '/read-only/', `?revision=${revision}`);
   await page.getByText('This console is read-only.').waitFor();
   assert.equal(await page.getByRole('button', {name: 'New key'}).count(), 0);
-  await page.getByRole('button', {name: 'Put back to a revision'}).first().click();
-  await page.getByRole('button', {name: 'Show what would change'}).click();
+  await page.getByRole('button', {name: 'Put back to this revision'}).click();
   await page.getByText('1 key changes.').waitFor();
   assert.ok(await page.getByRole('button', {name: 'Put back 1 key'}).isDisabled());
 });

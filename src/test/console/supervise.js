@@ -7,7 +7,7 @@ const OPEN_API = await readFile(repository('service/target/classes/rest/openapi.
 
 /** Everything that the console may ask for: its own files, and what is documented for everybody. */
 const PATHS = [
-  /^\/console\//, /^\/metrics$/,
+  /^\/console\//,
   ...Array.from(OPEN_API.matchAll(/^ {2}(\/.*):$/gm), ([, path]) =>
     new RegExp(`^${path.replace(/\{key\}$/, '.*').replace(/\{\w+\}/g, '[^/]+')}$`)),
 ];

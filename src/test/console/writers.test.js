@@ -79,8 +79,7 @@ test('a prefix is put back up to the first key that has changed', async t => {
   const revision = await store.put('/writers/prefix/a', 'old');
   await store.put('/writers/prefix/a', 'new');
   await open('keys', '/writers/prefix/', `?revision=${revision}`);
-  await page.getByRole('button', {name: 'Put back to a revision'}).first().click();
-  await page.getByRole('button', {name: 'Show what would change'}).click();
+  await page.getByRole('button', {name: 'Put back to this revision'}).click();
   const putBack = page.getByRole('button', {name: 'Put back 1 key'});
   await putBack.waitFor();
   await store.put('/writers/prefix/a', 'theirs');

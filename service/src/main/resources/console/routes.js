@@ -6,6 +6,7 @@ import {base64url, fromBase64} from './parts/bytes.js';
  */
 export const PAGES = [
   {name: 'overview'},
+  {name: 'top'},
   {name: 'keys', main: 'prefix'},
   {name: 'key', main: 'key', within: 'keys'},
   {name: 'changes'},

@@ -31,7 +31,7 @@ export function readLocally(code) {
 }
 
 /** Reads that need no leader, and those that need none if they are asked for like that. */
-const OWN = /^(metrics|api\/v1\/(status|session))\b/;
+const OWN = /^api\/v1\/(status|session|recent|top)\b/;
 const SERIALIZABLE = /^(kv|api\/v1\/(keys|history|changes|time))\b/;
 
 /** What to ask for while there is no leader. Everything else would wait in vain. */

@@ -54,7 +54,8 @@ function Leases({page, at, from}) {
   const now = useNow();
   const columns = [
     {title: t('leases.id'), cell: lease => html`
-      <a class="mono" href=${link('leases', {from, id: lease.id})}>${lease.id}</a>`},
+      <a class="mono" href=${link('leases', {from, id: lease.id})}>${lease.id}</a>
+      <div class="narrow-keys">${lease.keys.length > 0 && html`<${FirstKeys} lease=${lease} />`}</div>`},
     {title: t('leases.keys'), grow: true, wide: true, cell: lease => html`<${FirstKeys} lease=${lease} />`},
     {title: t('leases.left'), numeric: true, cell: lease => html`
       <${TimeLeft} lease=${lease} at=${at} now=${now} />`},

@@ -1,11 +1,13 @@
 import {html, useState} from '../lib.js';
 import {readStatus} from '../api/health.js';
+import {useEvents} from '../api/recent.js';
 import {useSession} from '../api/session.js';
 import {t} from '../i18n/text.js';
-import {Button, Heading, Notice} from '../parts/controls.js';
+import {Button, Heading} from '../parts/controls.js';
 import {useRefresh} from '../parts/refresh.js';
 import {State, useResource} from '../parts/state.js';
 import {AddMember} from './members/add.js';
+import {Down} from './members/down.js';
 import {tolerance} from './members/effect.js';
 import {MoveLeader, Promote, Remove} from './members/changes.js';
 import {quorum} from './members/quorum.js';
@@ -25,6 +27,7 @@ export default function Page() {
   const session = useSession();
   const cluster = useResource(load);
   const members = cluster.data?.members;
+  const events = useEvents();
   useRefresh(cluster, 3_000);
   const [open, setOpen] = useState(null);
   // A standby has members of its own.
@@ -43,7 +46,7 @@ export default function Page() {
       ${known => html`
         <${Down} members=${known.members} />
         <${Upgrade} cluster=${known} />
-        <${MemberTable} members=${known.members} mayChange=${mayChange}
+        <${MemberTable} members=${known.members} events=${events} mayChange=${mayChange}
           onOpen=${(dialog, member) => setOpen({dialog, member})} />`}
     <//>
     ${Open && html`<${Open} members=${members} member=${open.member} onClose=${close}
@@ -57,14 +60,4 @@ function summary(members) {
   const figures = quorum(members);
   const voters = t('members.voters', {count: figures.voters});
   return t('members.summary', {voters, tolerance: tolerance(figures)});
-}
-
-/** Members that should respond and do not. */
-function Down({members}) {
-  const down = members.filter(member => member.name && !member.state);
-  if (down.length === 0) return null;
-  const names = down.map(member => member.name).join(', ');
-  return html`<${Notice} tone="warn" title=${t('members.down', {count: down.length, names})}>
-    <p>${t(quorum(members).mayFail < 0 ? 'members.stoppedHint' : 'members.downHint')}</p>
-  <//>`;
 }

@@ -1,6 +1,6 @@
-import {html, useEffect} from '../lib.js';
+import {html} from '../lib.js';
 import {health} from '../api/health.js';
-import {startSampling} from '../api/metrics.js';
+import {useEvents, useFigures} from '../api/recent.js';
 import {useStore} from '../api/store.js';
 import {State} from '../parts/state.js';
 import {Upgrade} from './members/upgrade.js';
@@ -8,17 +8,20 @@ import {Activity} from './overview/activity.js';
 import {Condition} from './overview/condition.js';
 import {Members} from './overview/members.js';
 import {Storage} from './overview/storage.js';
+import {Timeline} from './overview/timeline.js';
 
-/** Is the cluster healthy, and what does it do at the moment? */
+/** Is the cluster healthy, what does it do, and what has happened to it? */
 export default function Page() {
   const {status, problem} = useStore(health);
-  useEffect(startSampling, []);
+  const figures = useFigures();
+  const events = useEvents();
   const state = {data: status ?? undefined, problem: status ? null : problem};
   return html`<${State} of=${state}>${data => html`
     <${Condition} status=${data} />
     <${Upgrade} cluster=${data.cluster} />
-    <${Members} status=${data} />
-    <${Activity} status=${data} />
-    <${Storage} status=${data} />`}
+    <${Members} status=${data} events=${events} />
+    <${Activity} status=${data} figures=${figures} />
+    <${Timeline} events=${events} />
+    <${Storage} status=${data} figures=${figures} />`}
   <//>`;
 }

@@ -99,10 +99,10 @@ export function Time({at}) {
   return html`<time datetime=${date.toISOString()} title=${exact.format(date)}>${ago(date.getTime())}</time>`;
 }
 
-/** How much of something is used. Turns loud above `warn`, a part of 1. */
-export function Meter({value, max, label, warn = 0.8}) {
+/** How much of something is used. Turns loud above `warn`, a part of 1, unless it is `calm`. */
+export function Meter({value, max, label, warn = 0.8, calm = false}) {
   const part = max > 0 ? Math.min(1, value / max) : 0;
-  const tone = part >= 0.95 ? 'bad' : part >= warn ? 'warn' : 'accent';
+  const tone = calm || part < warn ? 'accent' : part >= 0.95 ? 'bad' : 'warn';
   return html`<svg class=${`meter ${tone}`} role="meter" aria-label=${label} aria-valuemin="0"
       aria-valuemax="100" aria-valuenow=${Math.round(part * 100)}>
     <rect class="track" width="100%" height="100%" rx="3" />

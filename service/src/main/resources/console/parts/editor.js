@@ -13,6 +13,7 @@ const LINES_MAX = 32;
  */
 export function Editor({original, value, label, onInput, autofocus, ...rest}) {
   const field = useRef(null);
+  const numbers = useRef(null);
   const shown = inField(value);
   // Setting the value again would move the cursor.
   useLayoutEffect(() => {
@@ -21,8 +22,11 @@ export function Editor({original, value, label, onInput, autofocus, ...rest}) {
   useLayoutEffect(() => {
     if (autofocus) field.current.focus();
   }, []);
-  const lines = Math.max(LINES_MIN, Math.min(LINES_MAX, shown.split('\n').length + 1));
-  return html`<textarea ref=${field} class="editor" aria-label=${label} rows=${lines} wrap="off"
-    spellcheck=${false} autocomplete="off" autocapitalize="off" ...${rest}
-    onInput=${event => onInput(withLineEnds(original, event.target.value))}></textarea>`;
+  const count = shown.split('\n').length;
+  const lines = Math.max(LINES_MIN, Math.min(LINES_MAX, count + 1));
+  const follow = () => { numbers.current.scrollTop = field.current.scrollTop; };
+  return html`<div class="numbered"><pre ref=${numbers} aria-hidden="true">${
+    Array.from({length: count}, (_, at) => at + 1).join('\n')}</pre><textarea ref=${field} class="editor" aria-label=${label} rows=${lines} wrap="off"
+    spellcheck=${false} autocomplete="off" autocapitalize="off" ...${rest} onScroll=${follow}
+    onInput=${event => onInput(withLineEnds(original, event.target.value))}></textarea></div>`;
 }

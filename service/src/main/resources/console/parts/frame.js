@@ -3,6 +3,7 @@ import {useSession} from '../api/session.js';
 import {signOut} from '../api/sign-in.js';
 import {t} from '../i18n/text.js';
 import {PAGES, go, link} from '../routes.js';
+import {ClusterState} from './cluster-state.js';
 import {Button} from './controls.js';
 import {HealthBar} from './health-bar.js';
 import {Icon} from './icons.js';
@@ -25,6 +26,7 @@ export function Frame({page, children}) {
         aria-expanded=${menu} onClick=${() => setMenu(!menu)} />
       <a class="brand" href=${link('overview')}><${Logo} /><span>MetaStore</span></a>
       ${label && html`<strong class="label">${label}</strong>`}
+      <${ClusterState} />
       <div class="tools">
         <${User} />
         <${Button} kind="quiet" icon="help" label=${t('shortcuts.title')}

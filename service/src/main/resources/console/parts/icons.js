@@ -3,6 +3,7 @@ import {html} from '../lib.js';
 /** Lines in a square of 16 units. */
 const PATHS = {
   overview: 'M2.5 9.5l3-4 3 5 2.5-6 2.5 5',
+  top: 'M2.5 3.5h11M2.5 8h7M2.5 12.5h3.5',
   keys: 'M2 4.5h4l1.5 1.5H14v6.5H2z',
   key: 'M10.5 2.5a3 3 0 1 1-2 5.2L4 12.2V14H2v-2l4.8-4.8a3 3 0 0 1 3.7-4.7z',
   changes: 'M2 4h7M2 8h12M2 12h9M12 2.5v3M10.5 4h3',
@@ -25,6 +26,7 @@ const PATHS = {
   warn: 'M8 2.5l6 11H2zM8 6.5v3M8 11.5h.01',
   bad: 'M8 1.5a6.5 6.5 0 1 1 0 13 6.5 6.5 0 0 1 0-13zM8 4.5v4M8 11h.01',
   search: 'M7 2.5a4.5 4.5 0 1 1 0 9 4.5 4.5 0 0 1 0-9zM10.5 10.5L14 14',
+  filter: 'M2.5 3.5h11L9.5 8.5v4l-3 1v-5z',
   download: 'M8 2.5v7.5M4.5 7L8 10.5 11.5 7M3 13.5h10',
   edit: 'M3 13l.7-3L11 2.7 13.3 5 6 12.3z',
   trash: 'M3 4.5h10M6.5 4.5v-2h3v2M4.5 4.5l.5 9h6l.5-9',

@@ -13,6 +13,16 @@ export function isJson(text) {
   }
 }
 
+/** What the browser finds wrong with a text as JSON; empty if nothing. */
+export function jsonFault(text) {
+  try {
+    JSON.parse(text);
+    return '';
+  } catch (failure) {
+    return failure.message;
+  }
+}
+
 /** Writes valid JSON with a line for each entry. */
 export function formatJson(text) {
   const tokens = text.match(TOKENS) ?? [];

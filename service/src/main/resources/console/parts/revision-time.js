@@ -1,6 +1,6 @@
 import {html, useEffect, useState} from '../lib.js';
 import {get} from '../api/client.js';
-import {language, t} from '../i18n/text.js';
+import {language, number, t} from '../i18n/text.js';
 
 /**
  * The revision that a user means by a number, or by a time in the zone of the browser.
@@ -54,4 +54,29 @@ export function RevisionTime({revision}) {
   const time = useTime(revision);
   return time !== undefined && html`<p class="quiet">${time
     ? t('keys.madeAt', {revision, time: timeText(time)}) : t('keys.madeUnknown', {revision})}</p>`;
+}
+
+/**
+ * A time of day as the fields for times take it, with its date unless that is today.
+ *
+ * @param {string|number} time
+ */
+export function clockText(time) {
+  const date = new Date(time);
+  const today = date.toDateString() === new Date().toDateString();
+  return new Intl.DateTimeFormat(language, {dateStyle: today ? undefined : 'medium', timeStyle: 'medium', hourCycle: 'h23'})
+    .format(date);
+}
+
+/** @param {{at: string}} properties */
+export const Clock = ({at}) => html`<time datetime=${at} title=${timeText(at)}>${clockText(at)}</time>`;
+
+/**
+ * A revision, and behind it when it was made.
+ *
+ * @param {{revision: number}} properties
+ */
+export function Revision({revision}) {
+  const time = useTime(revision);
+  return html`<span>${number(revision)}</span>${time && html`<span class="quiet"> · <${Clock} at=${time} /></span>`}`;
 }

@@ -16,6 +16,9 @@ public record LogLine(
         String message,
         Map<String, Object> details,
         Map<String, Object> facts) {
+    /** The fact that names the kind of an event. */
+    public static final String EVENT = "event";
+
     public LogLine {
         details = Collections.unmodifiableMap(new LinkedHashMap<>(details));
         facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
@@ -41,6 +44,14 @@ public record LogLine(
     /** Adds a value that the sentence contains. */
     public LogLine fact(String name, Object value) {
         return new LogLine(level, message, details, with(facts, name, value));
+    }
+
+    /**
+     * Marks the line as an event of the cluster's timeline. Every user who has signed in can read
+     * such a line, so it must name no key, client or file.
+     */
+    public LogLine event(String kind) {
+        return fact(EVENT, kind);
     }
 
     private static Map<String, Object> with(Map<String, Object> map, String name, Object value) {

@@ -2,6 +2,7 @@ package io.metastore.app;
 
 import io.metastore.app.config.NodeConfig;
 import io.metastore.datadir.DirectoryLevel;
+import io.metastore.events.Timeline;
 import io.metastore.log.AuditLog;
 import io.metastore.log.LogLine;
 import io.metastore.node.membership.MemberRemovedException;
@@ -16,6 +17,7 @@ final class LoggedEvents implements NodeEvents {
     private final NodeConfig config;
     private final AuditLog auditLog;
     private final DirectoryLevel directory;
+    private final Timeline timeline = new Timeline(System::currentTimeMillis);
 
     LoggedEvents(NodeConfig config, AuditLog auditLog, DirectoryLevel directory) {
         this.config = config;
@@ -39,13 +41,22 @@ final class LoggedEvents implements NodeEvents {
     @Override
     public void levelMet(int level) {
         if (directory.raise(level)) {
-            happened(LogLine.info("the cluster is at level " + level).fact("cluster-level", level));
+            happened(
+                    LogLine.info("the cluster is at level " + level)
+                            .fact("cluster-level", level)
+                            .event("level"));
         }
     }
 
     @Override
     public void happened(LogLine line) {
         line.to(LOG);
+        timeline.add(line);
+    }
+
+    @Override
+    public Timeline timeline() {
+        return timeline;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.metastore.app.metrics.AccessMetrics;
 import io.metastore.app.metrics.BrowseMetrics;
 import io.metastore.app.metrics.ConnectionMetrics;
 import io.metastore.app.metrics.ConsensusMetrics;
+import io.metastore.app.metrics.FigureSampler;
 import io.metastore.app.metrics.LockMetrics;
 import io.metastore.app.metrics.NodeCollector;
 import io.metastore.app.metrics.NodeHistograms;
@@ -56,6 +57,20 @@ final class MetricsProducer {
                         node.stats().times(),
                         node.membership()::peerStats)
                 .scrapedWith(registry);
+    }
+
+    /** The writes that a member applies again while it reads its log are no load. */
+    void recordActivity(
+            @Observes StartupEvent event,
+            Node node,
+            NodeHistograms histograms,
+            ClientConnections clients) {
+        node.ready()
+                .thenRun(
+                        () ->
+                                node.services()
+                                        .recent()
+                                        .start(new FigureSampler(node, histograms, clients::open)));
     }
 
     @Produces

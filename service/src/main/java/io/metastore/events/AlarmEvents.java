@@ -21,12 +21,14 @@ final class AlarmEvents {
         List<LogLine> lines = new ArrayList<>();
         for (AlarmMember alarm : sight.alarms()) {
             if (!told.contains(alarm)) {
-                lines.add(line(alarm, LogLine.error(raised(alarm))));
+                lines.add(line(alarm, LogLine.error(raised(alarm))).event("alarm"));
             }
         }
         for (AlarmMember alarm : told) {
             if (!sight.alarms().contains(alarm)) {
-                lines.add(line(alarm, LogLine.info(title(alarm) + " was cleared")));
+                lines.add(
+                        line(alarm, LogLine.info(title(alarm) + " was cleared"))
+                                .event("alarm-cleared"));
             }
         }
         told = sight.alarms();

@@ -40,7 +40,7 @@ final class LagEvents {
             if (before != null && before.told()) {
                 String text =
                         names.of(id) + " has caught up after " + now.textSince(before.since());
-                lines.add(LogLine.info(text).fact("member", names.of(id)));
+                lines.add(line(LogLine.info(text), id).event("member-caught-up"));
             }
             return;
         }
@@ -48,11 +48,17 @@ final class LagEvents {
         if (!lag.told() && now.millisSince(lag.since()) >= BEHIND_MILLIS_MAX) {
             behind.put(id, new Lag(lag.since(), true));
             lines.add(
-                    LogLine.warn(
-                                    "%s does not keep up: it is %d entries behind the leader"
-                                            .formatted(names.of(id), entries))
-                            .fact("member", names.of(id))
-                            .fact("behind", entries));
+                    line(
+                                    LogLine.warn(
+                                            "%s does not keep up: it is %d entries behind the leader"
+                                                    .formatted(names.of(id), entries)),
+                                    id)
+                            .fact("behind", entries)
+                            .event("member-behind"));
         }
+    }
+
+    private LogLine line(LogLine line, long id) {
+        return line.fact("member", names.of(id)).fact("member-id", Long.toHexString(id));
     }
 }

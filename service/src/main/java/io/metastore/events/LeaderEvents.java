@@ -52,7 +52,8 @@ final class LeaderEvents {
         return LogLine.info(text)
                 .fact("leader", names.of(leader.id()))
                 .fact("leader-id", Long.toHexString(leader.id()))
-                .detail("term", leader.term());
+                .detail("term", leader.term())
+                .event("leader");
     }
 
     /** The time since when there is no leader, if this has been logged; otherwise null. */

@@ -86,6 +86,7 @@ final class MemberEvents {
         String name = names.of(member.getID());
         return LogLine.info(name + text)
                 .fact("member", name)
-                .fact("member-id", Long.toHexString(member.getID()));
+                .fact("member-id", Long.toHexString(member.getID()))
+                .event("member-changed");
     }
 }

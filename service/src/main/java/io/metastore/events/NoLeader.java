@@ -35,7 +35,8 @@ final class NoLeader {
                 LogLine.error(
                                 "no leader since %s: reads and writes fail until one is elected"
                                         .formatted(since.clock()))
-                        .fact("since", since.time()));
+                        .fact("since", since.time())
+                        .event("no-leader"));
     }
 
     /** There is a leader again. */

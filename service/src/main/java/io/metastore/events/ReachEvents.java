@@ -45,7 +45,9 @@ final class ReachEvents {
         LogLine line;
         if (!reach.isToldAway()) {
             String away = now.textSince(reach.since());
-            line = LogLine.info("%s is back after %s%s; %s".formatted(name, away, often, meaning));
+            line =
+                    LogLine.info("%s is back after %s%s; %s".formatted(name, away, often, meaning))
+                            .event("member-back");
         } else {
             // Nobody here knows for how long a member has been away that was never met.
             String away =
@@ -54,7 +56,9 @@ final class ReachEvents {
                             : " has not answered since this member started";
             String text = name + away + often + "; " + meaning;
             line = majority.isLost() ? LogLine.error(text) : LogLine.warn(text);
-            line = line.fact("since", reach.since().time());
+            line =
+                    line.fact("since", reach.since().time())
+                            .event(reach.isMet() ? "member-down" : "member-missing");
         }
         return line.fact("member", name).fact("member-id", Long.toHexString(other.getID()));
     }

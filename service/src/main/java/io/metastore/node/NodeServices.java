@@ -23,7 +23,9 @@ import io.metastore.node.lock.LockEnvironment;
 import io.metastore.node.lock.LockPages;
 import io.metastore.node.lock.LockService;
 import io.metastore.node.maintenance.CompactionService;
+import io.metastore.node.maintenance.MaintenanceEvents;
 import io.metastore.node.maintenance.MaintenanceService;
+import io.metastore.node.maintenance.RecentActivity;
 import io.metastore.node.membership.ClusterService;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.remote.RemoteMembers;
@@ -56,6 +58,7 @@ public final class NodeServices {
     private final CompactionService compactions;
     private final ClusterService cluster;
     private final MaintenanceService maintenance;
+    private final RecentActivity recent;
     private final RemoteMembers remoteMembers;
     private final UpgradeService upgrades;
     private final StandbyService standby;
@@ -94,6 +97,7 @@ public final class NodeServices {
                         log.leadership(),
                         node.cluster(),
                         log.headers());
+        recent = recent(node);
         remoteMembers =
                 new RemoteMembers(
                         log.leadership(),
@@ -169,6 +173,17 @@ public final class NodeServices {
         ResponseBuilder responses =
                 new ResponseBuilder(node.messages(), node.environment.executors().browsing());
         return new StateReader(node.stores.keys(), node.replication.reads(), responses, node.guard);
+    }
+
+    private static RecentActivity recent(Node node) {
+        var events =
+                new MaintenanceEvents(
+                        node.environment.events().timeline(),
+                        node.identity(),
+                        node.gate::isRecovering,
+                        node.stores.keys()::compactRevision,
+                        node.maintenance());
+        return new RecentActivity(events, node.environment.background());
     }
 
     private static LeaseService leases(Node node) {
@@ -255,6 +270,11 @@ public final class NodeServices {
 
     public StandbyService standby() {
         return standby;
+    }
+
+    /** What this member has done in the last hour. */
+    public RecentActivity recent() {
+        return recent;
     }
 
     public UpgradeService upgrades() {

@@ -72,6 +72,7 @@ final class PeerRequestHandler implements PeerHandler {
         return switch (request.getRequestCase()) {
             case PROGRESS -> CompletableFuture.completedStage(progress.get());
             case CLUSTER -> CompletableFuture.completedStage(membership.describeCluster());
+            case TIMELINE -> CompletableFuture.completedStage(membership.timeline().own());
             case RAFT_MEMBERSHIP ->
                     membership.raftMembership(request.getRaftMembership().getMemberId());
             case PROMOTION_CHECK ->

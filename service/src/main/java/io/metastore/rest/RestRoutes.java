@@ -14,6 +14,7 @@ import io.metastore.rest.cluster.AlarmResource;
 import io.metastore.rest.cluster.BackupReply;
 import io.metastore.rest.cluster.MaintenanceResource;
 import io.metastore.rest.cluster.MemberResource;
+import io.metastore.rest.cluster.RecentResource;
 import io.metastore.rest.cluster.SettingsResource;
 import io.metastore.rest.cluster.StatusResource;
 import io.metastore.rest.cluster.TopResource;
@@ -52,6 +53,7 @@ public final class RestRoutes {
                     AuthenticationResource.class,
                     MaintenanceResource.class,
                     MemberResource.class,
+                    RecentResource.class,
                     RoleResource.class,
                     SessionResource.class,
                     SettingsResource.class,

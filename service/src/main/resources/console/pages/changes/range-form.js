@@ -7,11 +7,11 @@ import {revisionOf} from '../../parts/revision-time.js';
 import {go} from '../../routes.js';
 
 /** Chooses which keys to watch, and from which revision on. */
-export function RangeForm({range, from}) {
+export function RangeForm({range, from, since}) {
   const [[kind, bytes]] = Object.entries(range);
   const known = textOf(bytes);
   const [name, setName] = useState(known ?? '');
-  const [revision, setRevision] = useState(from ? String(from) : '');
+  const [revision, setRevision] = useState(since ?? (from ? String(from) : ''));
   const [problem, setProblem] = useState('');
   const submit = event => {
     event.preventDefault();

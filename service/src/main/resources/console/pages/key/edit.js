@@ -3,7 +3,7 @@ import {t} from '../../i18n/text.js';
 import {AsCommand} from '../../parts/command.js';
 import {Button, Copy, Notice} from '../../parts/controls.js';
 import {Editor} from '../../parts/editor.js';
-import {formatJson, isJson} from '../../parts/json-text.js';
+import {formatJson, isJson, jsonFault} from '../../parts/json-text.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
 import {useShortcuts} from '../../parts/shortcuts.js';
 import {argument} from '../keys/place.js';
@@ -16,7 +16,9 @@ export function EditValue({entry, onClose}) {
   const draft = useDraft(entry, onClose);
   const {base, text, original, comparing, aside} = draft;
   const ready = !draft.busy && !comparing && !draft.tried && (draft.dirty || !base.exists);
-  useShortcuts({save: () => ready && draft.save()});
+  const fault = isJson(original) ? jsonFault(text) : '';
+  // Broken JSON is saved only with the button that says so.
+  useShortcuts({save: () => ready && !fault && draft.save()});
   return html`
     ${comparing && html`<${Conflict} draft=${draft} />`}
     ${draft.newer && !comparing && html`<${Newer} draft=${draft} />`}
@@ -26,14 +28,15 @@ export function EditValue({entry, onClose}) {
     ${!comparing && html`
       <${Editor} original=${original} value=${text} label=${t('key.value')} onInput=${draft.setText}
         autofocus />
-      <${Bar} draft=${draft} ready=${ready} />`}
+      ${fault && html`<${Notice} tone="warn" title=${t('key.brokenJson')}><p aria-live="off">${fault}</p><//>`}
+      <${Bar} draft=${draft} ready=${ready} broken=${fault !== ''} />`}
     ${aside !== null && html`<section class="section">
       <div class="row"><h2>${t('key.aside')}</h2><${Copy} text=${aside} /></div>
       <pre class="value">${aside}</pre>
     </section>`}`;
 }
 
-function Bar({draft, ready}) {
+function Bar({draft, ready, broken}) {
   const {base, text} = draft;
   return html`<div class="edit-bar">
     <span class="quiet">${invisible(text)}</span>
@@ -41,7 +44,8 @@ function Bar({draft, ready}) {
       ${t('key.formatJson')}<//>`}
     <${AsCommand} commands=${commandsOf(base.key, text, base)} />
     <${Button} onClick=${draft.close}>${t('parts.cancel')}<//>
-    <${Button} kind="primary" disabled=${!ready} onClick=${() => draft.save()}>${t('key.save')}<//>
+    <${Button} kind=${broken ? 'danger' : 'primary'} disabled=${!ready} onClick=${() => draft.save()}>
+      ${t(broken ? 'key.saveAnyway' : 'key.save')}<//>
   </div>`;
 }
 

@@ -2,6 +2,7 @@ import {html, useEffect, useReducer} from '../../lib.js';
 import {get} from '../../api/client.js';
 import {bytes, duration, number, t} from '../../i18n/text.js';
 import {textOf} from '../../parts/bytes.js';
+import {Revision} from '../../parts/revision-time.js';
 import {useResource} from '../../parts/state.js';
 import {hidden} from './formats.js';
 import {isKubernetes} from './read-key.js';
@@ -13,8 +14,8 @@ export function Facts({entry}) {
   return html`<dl class="facts key-facts">
     <div><dt>${t('key.size')}</dt><dd>${bytes(size)}</dd></div>
     ${kind && html`<div><dt>${t('key.encoding')}</dt><dd>${kind}</dd></div>`}
-    <div><dt>${t('key.modRevision')}</dt><dd>${number(modRevision)}</dd></div>
-    <div><dt>${t('key.createRevision')}</dt><dd>${number(createRevision)}</dd></div>
+    <div><dt>${t('key.modRevision')}</dt><dd><${Revision} revision=${modRevision} /></dd></div>
+    <div><dt>${t('key.createRevision')}</dt><dd><${Revision} revision=${createRevision} /></dd></div>
     <div><dt>${t('key.version')}</dt><dd>${number(version)}</dd></div>
     ${lease && html`<div><dt>${t('key.lease')}</dt><dd><${Lease} id=${lease} /></dd></div>`}
   </dl>`;

@@ -23,19 +23,22 @@ export function Version({entry, version, before, newest, seen, compactRevision, 
     return {old, now};
   }, []);
   const deletion = version.type === 'delete';
-  const revision = readableAt(version, compactRevision);
+  // To undo a deletion is to put back the version before it.
+  const wanted = deletion ? before : version;
+  const undoable = wanted?.type === 'put' && (deletion || !newest);
+  const revision = readableAt(wanted ?? version, compactRevision);
   return html`<section class="version">
     <header class="row">
       <h2>${t(title(version, before), {revision: version.modRevision})}</h2>
       ${!deletion && html`<a class="button" href=${link('key', {key, revision})}>${t('key.showVersion')}</a>`}
-      ${!deletion && !newest && canWrite(key) && html`<${Button} onClick=${() => setOpen(true)}>
+      ${undoable && canWrite(key) && html`<${Button} onClick=${() => setOpen(true)}>
         ${t('key.putBack')}<//>`}
     </header>
     <${State} of=${values}>${({old, now}) => html`
       ${!(old.whole && now.whole) && html`<p class="quiet">${t('key.partCompared')}</p>`}
       <${Difference} ...${comparable(old, now)} />`}<//>
-    ${open && html`<${PutBack} entry=${entry} version=${version} revision=${revision} seen=${seen}
-      then=${values.data?.now} onDone=${onChange} onClose=${() => setOpen(false)} />`}
+    ${open && html`<${PutBack} entry=${entry} version=${wanted} revision=${revision} seen=${seen}
+      then=${deletion ? values.data?.old : values.data?.now} onDone=${onChange} onClose=${() => setOpen(false)} />`}
   </section>`;
 }
 

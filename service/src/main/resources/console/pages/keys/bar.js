@@ -2,12 +2,14 @@ import {html, useState} from '../../lib.js';
 import {canDelete, canWrite, session, useSession} from '../../api/session.js';
 import {t} from '../../i18n/text.js';
 import {Button, Heading, Notice} from '../../parts/controls.js';
+import {Icon} from '../../parts/icons.js';
 import {Menu} from '../../parts/menu.js';
 import {useShortcuts} from '../../parts/shortcuts.js';
 import {RevisionTime} from '../../parts/revision-time.js';
 import {link} from '../../routes.js';
 import {Crumbs} from './crumbs.js';
 import {DeletePrefix} from './delete-prefix.js';
+import {DeletedKeys} from './deleted.js';
 import {ExportKeys} from './export.js';
 import {ImportKeys} from './import.js';
 import {JumpField} from './jump.js';
@@ -18,7 +20,7 @@ import {ViewOptions} from './view-options.js';
 
 const DIALOGS = {
   create: NewKey, import: ImportKeys, export: ExportKeys, delete: DeletePrefix, restore: PutBack,
-  view: ViewOptions,
+  view: ViewOptions, deleted: DeletedKeys,
 };
 
 /**
@@ -44,7 +46,15 @@ export function Bar({place, onChange}) {
       <${Menu} label=${t('keys.more')} items=${itemsOf(place, opening)} />
     <//>
     <${JumpField} place=${place} />
-    <${Crumbs} place=${place} />
+    <div class="folder">
+      <${Crumbs} place=${place} />
+      <div class="row">
+        <a class="button quiet" href=${link('changes', {prefix: place.prefix, since: '15m'})}>
+          <${Icon} name="history" />${t('changes.last.15m')}</a>
+        <${Button} kind="quiet" icon="trash" onClick=${opening('deleted')}>${t('keys.showDeleted')}<//>
+        ${mayCompare() && html`<${Button} kind="quiet" icon="undo" onClick=${opening('restore')}>${t('keys.restore')}<//>`}
+      </div>
+    </div>
     ${place.revision > 0 && html`<${Past} place=${place} onRestore=${opening('restore')} />`}
     ${Opened && html`<${Opened} place=${place} onClose=${() => setOpen(null)} onDone=${onChange} />`}`;
 }
@@ -59,10 +69,9 @@ function itemsOf(place, opening) {
     {text: t('keys.export'), icon: 'download', onClick: opening('export')},
   ];
   const put = {text: t('keys.import'), icon: 'upload', onClick: opening('import')};
-  const restore = {text: t('keys.restore'), icon: 'undo', onClick: opening('restore')};
   const remove = {text: t('keys.delete'), icon: 'trash', danger: true, onClick: opening('delete')};
   return [
-    ...read, canWrite() && put, mayCompare() && restore, canDelete() && remove,
+    ...read, canWrite() && put, canDelete() && remove,
   ].filter(Boolean);
 }
 
@@ -72,7 +81,7 @@ function Past({place, onRestore}) {
     <${RevisionTime} revision=${place.revision} />
     <div class="row">
       <a class="button" href=${addressOf(place, {revision: 0})}>${t('keys.now')}</a>
-      ${mayCompare() && html`<${Button} onClick=${onRestore}>${t('keys.restore')}<//>`}
+      ${mayCompare() && html`<${Button} onClick=${onRestore}>${t('keys.restoreThis')}<//>`}
     </div>
   <//>`;
 }

@@ -4,7 +4,8 @@ import {t} from '../../i18n/text.js';
 import {fromEntry, textOf, utf8} from '../../parts/bytes.js';
 import {Button} from '../../parts/controls.js';
 import {go, read} from '../../routes.js';
-import {addressOf} from './place.js';
+import {addressOf, hasQuery, queryOf} from './place.js';
+import {QueryFields} from './query.js';
 
 const COMPLETIONS = 20;
 const PAUSE_MILLIS = 150;
@@ -14,6 +15,7 @@ export function JumpField({place}) {
   const field = useRef(null);
   const list = useId();
   const [text, setText] = useState(place.search || textOf(place.prefix) || '');
+  const [query, setQuery] = useState(hasQuery(place) ? queryOf(place) : null);
   const completions = useCompletions(text, place);
   useLayoutEffect(() => {
     if (!read(location.hash).params.jump) return;
@@ -30,7 +32,7 @@ export function JumpField({place}) {
     // The field begins with the prefix, which the search is limited to anyway.
     const here = place.search ? '' : textOf(place.prefix) ?? '';
     const wanted = text.startsWith(here) ? text.slice(here.length) : text;
-    if (wanted) location.hash = addressOf(place, {search: wanted});
+    if (wanted || (query && hasQuery(query))) location.hash = addressOf(place, {search: wanted, ...query});
     else field.current.focus();
   };
   return html`<form class="jump" role="search" onSubmit=${submit}>
@@ -40,7 +42,10 @@ export function JumpField({place}) {
     <datalist id=${list}>${completions.map(name => html`<option value=${name} />`)}</datalist>
     <${Button} type="submit">${t('keys.go')}<//>
     <${Button} icon="search" onClick=${search}>${t('keys.search')}<//>
-  </form>`;
+    <${Button} icon="filter" label=${t('keys.query')} aria-expanded=${query !== null}
+      onClick=${() => setQuery(query ? null : queryOf(place))}>${t('keys.query')}<//>
+  </form>
+  ${query && html`<${QueryFields} query=${query} onChange=${setQuery} onSearch=${search} />`}`;
 }
 
 async function exists(key, revision) {

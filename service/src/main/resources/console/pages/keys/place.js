@@ -5,8 +5,8 @@ import {link} from '../../routes.js';
 const DELIMITER = '/';
 
 /**
- * @typedef {{prefix: Uint8Array, delimiter: string, revision: number, search: string, in: string}}
- *   Place a revision of 0 is the present; an empty delimiter gives a flat list
+ * @typedef {{prefix: Uint8Array, delimiter: string, revision: number, search: string, in: string, selector: string,
+ *   where: string, select: string}} Place a revision of 0 is the present; an empty delimiter gives a flat list
  * @returns {Place}
  */
 export function placeOf(params) {
@@ -16,18 +16,32 @@ export function placeOf(params) {
     revision: Number(params.revision) || 0,
     search: params.search ?? '',
     in: params.in ?? 'both',
+    selector: params.selector ?? '',
+    where: params.where ?? '',
+    select: params.select ?? '',
   };
 }
 
+/** What a search asks of the fields of values. */
+export const queryOf = ({selector, where, select}) => ({selector, where, select});
+
+export const hasQuery = place => Object.values(queryOf(place)).some(Boolean);
+
+export const isSearch = place => Boolean(place.search) || hasQuery(place);
+
 /** The address of a place that differs from this one in some fields. A search stays behind. */
 export function addressOf(place, changes = {}) {
-  const {prefix, delimiter, revision, search, in: where} = {...place, search: '', ...changes};
+  const {prefix, delimiter, revision, search, in: within, selector, where, select} =
+    {...place, search: '', selector: '', where: '', select: '', ...changes};
   return link('keys', {
     prefix,
     delimiter: delimiter === DELIMITER ? undefined : delimiter,
     revision: revision || undefined,
     search: search || undefined,
-    in: search && where !== 'both' ? where : undefined,
+    in: search && within !== 'both' ? within : undefined,
+    selector: selector || undefined,
+    where: where || undefined,
+    select: select || undefined,
   });
 }
 

@@ -7,30 +7,61 @@ import {AsCommand} from '../../parts/command.js';
 import {Field} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {KeyName, nameText} from '../../parts/key-name.js';
+import {ProblemNotice} from '../../parts/problem-notice.js';
 import {revisionOf, RevisionTime} from '../../parts/revision-time.js';
 import {argument} from './place.js';
 import {restore} from './restore-steps.js';
 
 const SHOWN_MAX = 100;
 
-/** Puts a prefix back to an earlier revision, after showing what would change. */
+/** The time without a key press after which the text is taken as complete. */
+const PAUSE_MILLIS = 400;
+
+/** What putting a prefix back would change. It is found while the user types, and again after `renew`. */
+function usePlan(prefix, given) {
+  const [found, setFound] = useState(null);
+  const [turn, setTurn] = useState(0);
+  const wanted = !/^0*$/.test(given);
+  useEffect(() => {
+    if (!wanted) return undefined;
+    const controller = new AbortController();
+    const {signal} = controller;
+    const keep = result => signal.aborted || setFound({given, turn, ...result});
+    const timer = setTimeout(() => planOf(prefix, given, signal).then(plan => keep({plan}), problem => keep({problem})),
+      PAUSE_MILLIS);
+    return () => {
+      clearTimeout(timer);
+      controller.abort();
+    };
+  }, [given, turn]);
+  // A plan is for one text.
+  const {plan, problem} = found?.given === given && found.turn === turn ? found : {plan: null, problem: null};
+  return {plan, problem, looking: wanted && !plan && !problem, renew: () => setTurn(turn + 1)};
+}
+
+async function planOf(prefix, given, signal) {
+  // A time such as 10m moves on, so the plan keeps its revision.
+  const revision = await revisionOf(given);
+  const found = {revision, count: 0, deleted: 0, items: []};
+  const {seen} = await restore({prefix}, {revision, dryRun: true}, items => {
+    found.count += items.length;
+    found.deleted += items.filter(({type}) => type === 'delete').length;
+    found.items.push(...items.slice(0, SHOWN_MAX - found.items.length));
+  }, signal);
+  return {...found, seen};
+}
+
+/** Puts a prefix back to an earlier revision or time, after showing what would change. */
 export function PutBack({place, onClose, onDone}) {
   const {prefix} = place;
   const [text, setText] = useState(place.revision ? String(place.revision) : '');
-  const [plan, setPlan] = useState(null);
   const given = text.trim();
-  // A plan is for one revision.
-  useEffect(() => setPlan(null), [text]);
-  const look = async () => {
-    // A time such as 10m moves on, so the plan keeps its revision.
-    const revision = await revisionOf(given);
-    const found = {revision, count: 0, deleted: 0, items: []};
-    const {seen} = await restore({prefix}, {revision, dryRun: true}, items => {
-      found.count += items.length;
-      found.deleted += items.filter(({type}) => type === 'delete').length;
-      found.items.push(...items.slice(0, SHOWN_MAX - found.items.length));
-    });
-    setPlan({...found, seen});
+  const {plan, problem, looking, renew} = usePlan(prefix, given);
+  // Whoever ends the text with Enter has not yet read the plan.
+  const press = event => {
+    if (event.key !== 'Enter') return;
+    event.preventDefault();
+    if (problem) renew();
   };
   const write = async () => {
     let count = 0;
@@ -39,17 +70,18 @@ export function PutBack({place, onClose, onDone}) {
     });
     onDone?.();
     if (conflict === undefined) return;
-    setPlan(null);
+    renew();
     const key = nameText(conflict);
     throw new Problem({code: 'CONFLICT', detail: t('keys.restoreConflict', {count, key})});
   };
   return html`<${Confirm} title=${t('keys.restore')} wide
-      stay=${!plan}
-      action=${plan ? t('keys.restoreAction', {count: plan.count}) : t('keys.restoreLook')}
-      disabled=${/^0*$/.test(given) || (plan && (plan.count === 0 || !canWrite()))}
-      onConfirm=${plan ? write : look} onClose=${onClose}>
-    <${Field} label=${t('keys.revisionOrTime')} value=${text} onInput=${setText}
+      action=${plan ? t('keys.restoreAction', {count: plan.count}) : t('key.putBack')}
+      disabled=${!plan || plan.count === 0 || !canWrite()} onConfirm=${write} onClose=${onClose}>
+    <p>${prefix.length > 0 ? html`<${KeyName} bytes=${prefix} />` : t('keys.all')}</p>
+    <${Field} label=${t('keys.revisionOrTime')} value=${text} onInput=${setText} onKeyDown=${press}
       autofocus hint=${sentences(t('keys.timeHint'), t('keys.restoreHint'))} />
+    ${looking && html`<p class="quiet" role="status">${t('keys.restoreLook')}</p>`}
+    ${problem && html`<${ProblemNotice} problem=${problem} />`}
     ${plan && html`<${RevisionTime} revision=${plan.revision} /><${Plan} plan=${plan} />`}
     ${plan && session.reason === 'console' && html`<p class="quiet">${t('health.readOnly.console')}</p>`}
     <${AsCommand} commands=${{

@@ -8,31 +8,41 @@ import {ProblemNotice} from '../../parts/problem-notice.js';
 import {Empty} from '../../parts/state.js';
 import {VirtualList} from '../../parts/virtual-list.js';
 import {Bar} from './bar.js';
-import {addressOf, argument} from './place.js';
+import {addressOf, argument, queryOf} from './place.js';
+import {FieldTable} from './query.js';
 import {keyOf} from './read-level.js';
 import {Row, RowTitles} from './row.js';
 
 const HITS_MAX = 1000;
 
+/** The parts of the query that are not empty, as [name, text]. */
+const partsOf = place => Object.entries(queryOf(place)).filter(([, text]) => text);
+
+const parametersOf = place => ({
+  ...(place.search && {text: place.search, in: place.in}), ...Object.fromEntries(partsOf(place)),
+  revision: place.revision || undefined,
+});
+
 /** Searches step by step, so that the user sees hits early and can stop. */
 function useSearch(place) {
-  const [state, setState] = useState({hits: [], scanned: 0, running: true, more: false, problem: null});
+  const [state, setState] = useState({hits: [], scanned: 0, skipped: 0, running: true, more: false, problem: null});
   const controller = useRef(new AbortController());
   useEffect(() => {
     const {signal} = controller.current;
     const run = async () => {
-      const {prefix, search: text, in: where, revision} = place;
-      const query = {prefix, text, in: where, revision: revision || undefined, limit: 200};
+      const query = {prefix: place.prefix, ...parametersOf(place), limit: 200};
       let hits = [];
       let scanned = 0;
+      let skipped = 0;
       let next;
       do {
         const {data} = await get('api/v1/find', {...query, continue: next}, {signal});
-        hits = [...hits, ...data.items.map(keyOf)];
+        hits = [...hits, ...data.items.map(item => ({...keyOf(item), fields: item.fields}))];
+        skipped += (data.encrypted ?? 0) + (data.unreadable ?? 0);
         scanned += data.scanned;
         next = data.continue;
         const full = hits.length >= HITS_MAX;
-        setState({hits, scanned, running: Boolean(next) && !full, more: Boolean(next) && full, problem: null});
+        setState({hits, scanned, skipped, running: Boolean(next) && !full, more: Boolean(next) && full, problem: null});
       } while (next && hits.length < HITS_MAX);
     };
     run().catch(problem => {
@@ -47,28 +57,29 @@ function useSearch(place) {
   return {...state, stop};
 }
 
-/** The keys below a prefix that contain a text. @param {{place: import('./place.js').Place}} props */
+/** The keys below a prefix that contain a text or meet conditions. @param {{place: import('./place.js').Place}} props */
 export function SearchResults({place}) {
-  const {hits, scanned, running, more, problem, stop} = useSearch(place);
+  const {hits, scanned, skipped, running, more, problem, stop} = useSearch(place);
   const options = ['both', 'key', 'value'].map(value => ({value, text: t(`keys.in.${value}`)}));
   const shown = argument(place.prefix);
   return html`
     <${Bar} place=${place} />
     <div class="list-status">
-      <${Select} quiet label=${t('keys.searchIn')} value=${place.in} options=${options}
-        onChange=${value => { location.hash = addressOf(place, {search: place.search, in: value}); }} />
+      ${place.search && html`<${Select} quiet label=${t('keys.searchIn')} value=${place.in} options=${options}
+        onChange=${value => { location.hash = addressOf(place, {...place, in: value}); }} />`}
       <span role="status">${t(more ? 'keys.firstHits' : 'keys.hits', {count: hits.length})}
         <span class="quiet"> · ${t('keys.scanned', {count: scanned})}</span></span>
+      ${skipped > 0 && html`<span>${t('keys.skipped', {count: skipped})}</span>`}
       ${running && html`<${Button} kind="quiet" onClick=${stop}>${t('keys.stop')}<//>`}
       <${AsCommand} commands=${{
-        metastore: ['find', '--prefix', shown, ...(place.in === 'key' ? [] : ['--values']),
-          ...operands(place.search)],
-        curl: {path: 'api/v1/find', query: {prefix: shown, text: place.search, in: place.in}},
+        metastore: ['find', '--prefix', shown, ...partsOf(place).map(([name, text]) => `--${name}=${text}`),
+          ...(place.search ? [...(place.in === 'key' ? [] : ['--values']), ...operands(place.search)] : [])],
+        curl: {path: 'api/v1/find', query: {prefix: shown, ...parametersOf(place)}},
       }} />
     </div>
     ${problem && html`<${ProblemNotice} problem=${problem} />`}
-    ${hits.length > 0 && html`<${RowTitles} />`}
-    ${hits.length > 0 && html`<${VirtualList} count=${hits.length} label=${t('keys.search')}
+    ${hits[0]?.fields && html`<${FieldTable} hits=${hits} revision=${place.revision} />`}
+    ${hits.length > 0 && !hits[0].fields && html`<${RowTitles} /><${VirtualList} count=${hits.length} label=${t('keys.search')}
       row=${index => html`<${Row} place=${{...place, prefix: place.prefix}} entry=${hits[index]} />`} />`}
     ${hits.length === 0 && !running && !problem && html`<${Empty} title=${t('keys.noHits')}>
       <p class="quiet">${t('keys.caseHint')}</p><//>`}`;

@@ -9,6 +9,7 @@ import {Facts} from '../../parts/facts.js';
 import {KeyName} from '../../parts/key-name.js';
 import {operands} from '../../parts/operands.js';
 import {useRefresh} from '../../parts/refresh.js';
+import {Revision, timeText, useTime} from '../../parts/revision-time.js';
 import {State, useResource} from '../../parts/state.js';
 import {link} from '../../routes.js';
 import {findLock} from './lock.js';
@@ -34,12 +35,14 @@ function Lock({lock, reload}) {
   const [holder] = lock.queue;
   const value = lock.value && fromEntry(lock.value, 'value');
   const key = fromEntry(holder);
+  const since = useTime(holder.createRevision);
   return html`
     <${Facts} rows=${[
       [t('locks.holder'), html`<a class="mono" href=${link('leases', {id: holder.lease})}>
         ${holder.lease}</a>`],
       [t('locks.value'), value?.length > 0 ? html`<${KeyName} bytes=${value} />` : null],
       [t('locks.left'), lock.lease && duration(lock.lease.ttl)],
+      [t('locks.heldSince'), since ? timeText(since) : null],
       [t('locks.token'), number(holder.createRevision)],
     ]} />
     <${Queue} lock=${lock} />
@@ -65,7 +68,7 @@ function Queue({lock}) {
     {title: t('locks.position'), numeric: true, wide: true, cell: entry => number(entry.position)},
     {title: t('locks.lease'), grow: true, cell: entry => html`
       <a class="mono" href=${link('leases', {id: entry.lease})}>${entry.lease}</a>`},
-    {title: t('locks.since'), numeric: true, cell: entry => number(entry.createRevision)},
+    {title: t('locks.since'), numeric: true, cell: entry => html`<${Revision} revision=${entry.createRevision} />`},
   ];
   return html`<section>
     <h3>${t('locks.queue')}</h3>

@@ -3,6 +3,7 @@ import {number, t} from '../../i18n/text.js';
 import {fromEntry} from '../../parts/bytes.js';
 import {Badge, Table} from '../../parts/controls.js';
 import {KeyName} from '../../parts/key-name.js';
+import {Revision} from '../../parts/revision-time.js';
 import {link} from '../../routes.js';
 
 /** @param {{locks: object[], revision: number, from?: string}} props the revision of the answer */
@@ -28,9 +29,8 @@ function Waiting({lock}) {
   return html`<${Badge} tone="accent">${number(count)}${lock.more && '+'}<//>`;
 }
 
-/** Revisions have no time, but how many came since tells an old lock from a new one. */
 function Since({holder, revision}) {
   const changes = Math.max(0, revision - holder.createRevision);
   return html`<span title=${t('locks.changesSince', {count: changes})}>
-    ${number(holder.createRevision)}</span>`;
+    <${Revision} revision=${holder.createRevision} /></span>`;
 }

@@ -4,6 +4,7 @@ import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {Down} from '../members/down.js';
 import {alarmsOf} from './status.js';
 
 /** What is wrong with the data, and how to put it right. */
@@ -11,7 +12,11 @@ export function Alarms({status, mayChange, reload}) {
   const [clearing, setClearing] = useState(false);
   const alarms = alarmsOf(status.errors);
   if (alarms.length === 0) {
-    return html`<${Notice} tone="good" title=${t('maintenance.noAlarms')} />`;
+    // Green would say that all is well.
+    const {members} = status.cluster;
+    return members.some(member => member.name && !member.state)
+      ? html`<${Down} members=${members} /><p class="quiet">${t('maintenance.noAlarms')}</p>`
+      : html`<${Notice} tone="good" title=${t('maintenance.noAlarms')} />`;
   }
   const name = id => status.cluster.members.find(member => member.id === id)?.name || id;
   const kinds = [...new Set(alarms.map(({alarm}) => alarm))];

@@ -3,7 +3,7 @@ import {t} from '../../i18n/text.js';
 import {Notice} from '../../parts/controls.js';
 import {quorum} from './quorum.js';
 
-/** "2 more may fail", in words. */
+/** "Tolerates 2 failures", in words. */
 export function tolerance({mayFail}) {
   if (mayFail < 0) return t('members.noMajority');
   return mayFail === 0 ? t('members.noneMayFail') : t('members.mayFail', {count: mayFail});

@@ -3,19 +3,21 @@ import {bytes, number, t} from '../../i18n/text.js';
 import {Badge, Button, Table} from '../../parts/controls.js';
 import {ActionsTitle} from '../../parts/facts.js';
 import {Behind} from '../overview/members.js';
+import {DownSince} from '../overview/timeline.js';
 import {versionOf} from './upgrade.js';
 
 /**
- * @param {{members: object[], mayChange: boolean, onOpen: (dialog: string, member: object) => void}}
+ * @param {{members: object[], events?: any[], mayChange: boolean, onOpen: (dialog: string, member: object) => void}}
  *   props
  */
-export function MemberTable({members, mayChange, onOpen}) {
+export function MemberTable({members, events, mayChange, onOpen}) {
   const columns = [
     {title: t('members.member'), cell: member => html`
       <strong>${member.name || t('members.unnamed')}</strong>
       <div class="quiet mono member-id">${member.id}</div>
-      <div class="quiet member-url">${member.clientUrls[0]}</div>`},
-    {title: t('members.role'), cell: member => html`<${Role} member=${member} />`},
+      <div class="quiet member-url"><${Url} url=${member.clientUrls[0] ?? ''} /></div>`},
+    {title: t('members.role'), cell: member => html`
+      <div class="member-role"><${Role} member=${member} events=${events} /></div>`},
     {title: t('members.addresses'), wide: true, grow: true, cell: member => html`
       <${Addresses} member=${member} />`},
     ...(members.some(({state}) => state && state.leaderPriority !== 1) ? [{title: t('members.priority'), numeric: true, wide: true,
@@ -31,11 +33,18 @@ export function MemberTable({members, mayChange, onOpen}) {
     columns=${columns} />`;
 }
 
-function Role({member}) {
+/** A line may end before the port, but not within it. */
+function Url({url}) {
+  const port = /:\d+$/.exec(url)?.[0] ?? '';
+  return html`${url.slice(0, url.length - port.length)}<span class="port">${port}</span>`;
+}
+
+function Role({member, events}) {
   if (!member.state) {
     return html`
       ${member.name ? html`<${Badge} tone="bad">${t('members.noResponse')}<//>`
         : html`<${Badge} tone="warn">${t('members.notStarted')}<//>`}
+      <${DownSince} events=${events} id=${member.id} />
       ${member.learner && html`<div class="quiet member-version">${t('members.role.learner')}</div>`}`;
   }
   const {role} = member.state;

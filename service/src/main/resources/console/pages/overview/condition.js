@@ -13,9 +13,10 @@ import {percentNearQuota} from './quota.js';
 export function conditionOf(status) {
   const {members, leader} = status.cluster;
   const voters = members.filter(member => !member.learner);
-  const silent = voters.filter(member => !member.state);
+  // A learner without a name has not been started yet.
+  const silent = members.filter(member => !member.state && (member.name || !member.learner));
   const quorum = Math.floor(voters.length / 2) + 1;
-  const spare = voters.length - silent.length - quorum;
+  const spare = voters.filter(member => member.state).length - quorum;
   const alarm = ['CORRUPT', 'NOSPACE'].find(name =>
     status.errors.some(error => error.includes(name)));
   if (alarm) {

@@ -2,14 +2,17 @@ import {html} from '../../lib.js';
 import {bytes, number, t} from '../../i18n/text.js';
 import {Badge, Table} from '../../parts/controls.js';
 import {versionOf} from '../members/upgrade.js';
+import {DownSince} from './timeline.js';
 
 /** More entries than this are a delay that somebody may notice. */
 const BEHIND_MAX = 1_000;
 
 const roundTrip = micros => `${number(micros / 1000, micros < 10_000 ? 1 : 0)} ms`;
 
-function Role({member}) {
-  if (!member.state) return html`<${Badge} tone="bad">${t('overview.noResponse')}<//>`;
+function Role({member, events}) {
+  if (!member.state) {
+    return html`<${Badge} tone="bad">${t('overview.noResponse')}<//><${DownSince} events=${events} id=${member.id} />`;
+  }
   const {role} = member.state;
   return html`<${Badge} tone=${role === 'leader' ? 'accent' : 'quiet'}>${t(`overview.${role}`)}<//>`;
 }
@@ -20,14 +23,14 @@ export function Behind({state: {role, entriesBehind: entries}}) {
   return html`<span class=${entries > BEHIND_MAX ? 'warn' : ''}>${number(entries)}</span>`;
 }
 
-export function Members({status}) {
+export function Members({status, events}) {
   const own = status.member.id;
   const known = show => member => (member.state ? show(member.state) : '–');
   const columns = [
     {title: t('overview.member'), grow: true, cell: member => html`
       <strong>${member.name || member.id}</strong>
       ${member.id === own && html`<span class="quiet"> ${t('overview.thisMember')}</span>`}`},
-    {title: t('overview.role'), cell: member => html`<${Role} member=${member} />`},
+    {title: t('overview.role'), cell: member => html`<${Role} member=${member} events=${events} />`},
     {title: t('overview.behind'), numeric: true, wide: true,
       cell: known(state => html`<${Behind} state=${state} />`)},
     {title: t('overview.size'), numeric: true, cell: known(state => bytes(state.dataBytes))},

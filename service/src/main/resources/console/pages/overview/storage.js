@@ -1,22 +1,19 @@
 import {html} from '../../lib.js';
-import {samples} from '../../api/metrics.js';
-import {useStore} from '../../api/store.js';
 import {bytes, number, t} from '../../i18n/text.js';
 import {Meter} from '../../parts/controls.js';
 import {link} from '../../routes.js';
 import {percentNearQuota} from './quota.js';
 
 /** How much data there is, and how much more there may be. */
-export function Storage({status}) {
+export function Storage({status, figures}) {
   const {dataBytes, dataBytesInUse, quotaBytes} = status.member;
-  const {values = {}} = useStore(samples).at(-1) ?? {};
-  const compacted = values.etcd_debugging_mvcc_compact_revision;
+  const compacted = status.compactRevision;
   const facts = [
-    [t('overview.keys'), values.etcd_debugging_mvcc_keys_total, number],
+    [t('overview.keys'), figures?.keys, number],
     [t('overview.revision'), status.revision, number],
     [t('overview.compacted'), compacted > 0 ? compacted : undefined, number],
     [t('overview.reclaimable'), dataBytes - dataBytesInUse, bytes],
-    [t('overview.diskFree'), values.metastore_disk_free_bytes, bytes],
+    [t('overview.diskFree'), figures?.diskFreeBytes, bytes],
   ];
   const limited = quotaBytes > 0;
   return html`<section class="section">

@@ -5,6 +5,7 @@ import io.metastore.engine.SnapshotFileFormat;
 import io.metastore.engine.SnapshotFormats;
 import io.metastore.engine.StateStorage;
 import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.events.Timeline;
 import io.metastore.log.AuditLog;
 import io.metastore.log.LogLine;
 import io.metastore.member.Identity;
@@ -164,14 +165,20 @@ public final class SoloMember implements AutoCloseable {
         node.close();
     }
 
-    private record Events(AuditLog auditLog) implements NodeEvents {
+    private record Events(AuditLog auditLog, Timeline timeline) implements NodeEvents {
+        Events(AuditLog auditLog) {
+            this(auditLog, new Timeline(System::currentTimeMillis));
+        }
+
         @Override
         public void failed(Throwable cause) {
             throw new AssertionError("the member failed", cause);
         }
 
         @Override
-        public void happened(LogLine line) {}
+        public void happened(LogLine line) {
+            timeline.add(line);
+        }
 
         @Override
         public void inconsistent(Inconsistency finding) {

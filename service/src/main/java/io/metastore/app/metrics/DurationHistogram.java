@@ -2,6 +2,8 @@ package io.metastore.app.metrics;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.distribution.CountAtBucket;
+import io.micrometer.core.instrument.distribution.HistogramSnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -62,6 +64,16 @@ public final class DurationHistogram implements LongConsumer {
                         .tags(labels)
                         .serviceLevelObjectives(buckets.bounds().toArray(Duration[]::new))
                         .register(registry);
+    }
+
+    /** Adds how many durations have not exceeded each bound, and behind them the number of all. */
+    void addCountsTo(long[] counts) {
+        HistogramSnapshot snapshot = timer.takeSnapshot();
+        CountAtBucket[] buckets = snapshot.histogramCounts();
+        for (int i = 0; i < Math.min(buckets.length, counts.length - 1); i++) {
+            counts[i] += (long) buckets[i].count();
+        }
+        counts[counts.length - 1] += snapshot.count();
     }
 
     @Override

@@ -102,6 +102,11 @@ public final class NodeHistograms {
                                 String.valueOf(outcome.success())));
     }
 
+    /** Those of all operations, successful or not. */
+    Iterable<DurationHistogram> requests() {
+        return requests.values();
+    }
+
     private DurationHistogram seconds(String name, String help) {
         return new DurationHistogram(registry, name, help, Buckets.HUNDREDTHS_OF_SECONDS);
     }

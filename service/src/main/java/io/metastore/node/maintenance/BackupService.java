@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
@@ -24,6 +25,7 @@ public final class BackupService {
     private final LongConsumer sentNanos;
     private final LongSupplier nanoTime;
     private final Semaphore free;
+    private final AtomicLong sent = new AtomicLong();
 
     /**
      * @param backupsMax backups that may be sent at the same time
@@ -57,6 +59,11 @@ public final class BackupService {
                 () -> CompletableFuture.completedFuture(open(caller, available)));
     }
 
+    /** The backups that were sent to their end since the process started. */
+    long sent() {
+        return sent.get();
+    }
+
     private BackupStream open(Caller caller, Runnable available) {
         if (!free.tryAcquire()) {
             throw new EtcdException(EtcdError.TOO_MANY_REQUESTS);
@@ -74,6 +81,7 @@ public final class BackupService {
         long startNanos = nanoTime.getAsLong();
         try {
             if (stream.send(engine)) {
+                sent.incrementAndGet();
                 sentNanos.accept(nanoTime.getAsLong() - startNanos);
             }
         } finally {

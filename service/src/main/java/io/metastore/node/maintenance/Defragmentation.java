@@ -8,6 +8,7 @@ import io.metastore.node.access.Caller;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public final class Defragmentation {
     private final LongSupplier nanoTime;
     private final LongConsumer tookNanos;
 
+    private final AtomicLong runs = new AtomicLong();
     private boolean running;
     private @Nullable CompletableFuture<Void> next;
 
@@ -40,6 +42,11 @@ public final class Defragmentation {
 
     public synchronized boolean isRunning() {
         return running;
+    }
+
+    /** The runs that have succeeded since the process started. */
+    long runs() {
+        return runs.get();
     }
 
     /** Completes on the executor when the space is released. As in etcd, there is no header. */
@@ -79,6 +86,7 @@ public final class Defragmentation {
         long startNanos = nanoTime.getAsLong();
         try {
             store.defragment();
+            runs.incrementAndGet();
             tookNanos.accept(nanoTime.getAsLong() - startNanos);
             ended();
             answer.complete(null);

@@ -134,6 +134,7 @@ public final class QuotaWarning {
                                 .formatted(100 * bytes / quotaBytes, historyPercent, advice))
                 .detail("size-bytes", bytes)
                 .detail("quota-bytes", quotaBytes)
-                .fact("history-percent", historyPercent);
+                .fact("history-percent", historyPercent)
+                .event("quota");
     }
 }

@@ -215,7 +215,8 @@ public final class AutoRepair {
                 .events()
                 .happened(
                         LogLine.warn(text.formatted(done.getSuccessorId(), done.getId()))
-                                .fact("member-id", Long.toHexString(done.getId())));
+                                .fact("member-id", Long.toHexString(done.getId()))
+                                .event("repair"));
         return fateOf(done.getId());
     }
 

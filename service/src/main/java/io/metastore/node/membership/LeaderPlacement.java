@@ -178,7 +178,8 @@ public final class LeaderPlacement {
                 .events()
                 .happened(
                         line.fact("member", voter.getName())
-                                .fact("member-id", Long.toHexString(voter.getID())));
+                                .fact("member-id", Long.toHexString(voter.getID()))
+                                .event("handover"));
     }
 
     private int priority(long id) {

@@ -161,6 +161,11 @@ public final class MembershipController {
         return transfer;
     }
 
+    /** What has happened to the cluster. */
+    public ClusterTimeline timeline() {
+        return new ClusterTimeline(environment.events().timeline(), cluster, health, requests);
+    }
+
     /** How the other members respond to this one. */
     public Collection<PeerStats> peerStats() {
         return health.stats();

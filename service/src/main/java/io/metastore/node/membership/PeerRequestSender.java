@@ -19,6 +19,8 @@ import io.metastore.peer.RaftMembershipResponse;
 import io.metastore.peer.RepairRequest;
 import io.metastore.peer.RepairResponse;
 import io.metastore.peer.RequestOutcome;
+import io.metastore.peer.TimelineRequest;
+import io.metastore.peer.TimelineResponse;
 import io.metastore.raft.Consensus;
 import java.util.concurrent.CompletionStage;
 
@@ -44,6 +46,14 @@ public final class PeerRequestSender {
                 memberId,
                 PeerRequest.newBuilder().setProgress(ProgressRequest.getDefaultInstance()),
                 ProgressResponse.parser(),
+                RESPONSE_MILLIS_MAX);
+    }
+
+    CompletionStage<TimelineResponse> timeline(long memberId) {
+        return send(
+                memberId,
+                PeerRequest.newBuilder().setTimeline(TimelineRequest.getDefaultInstance()),
+                TimelineResponse.parser(),
                 RESPONSE_MILLIS_MAX);
     }
 

@@ -1,5 +1,6 @@
 package io.metastore.node.runtime;
 
+import io.metastore.events.Timeline;
 import io.metastore.log.AuditLog;
 import io.metastore.log.LogLine;
 import io.metastore.verification.Inconsistency;
@@ -21,6 +22,11 @@ public interface NodeEvents {
     /** Where to write who did what. */
     default AuditLog auditLog() {
         return AuditLog.OFF;
+    }
+
+    /** Has the latest lines that {@link #happened} has received. */
+    default Timeline timeline() {
+        return Timeline.OFF;
     }
 
     /** The data of members differs. The alarm has been raised already. */

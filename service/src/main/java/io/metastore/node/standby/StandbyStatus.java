@@ -79,7 +79,9 @@ public final class StandbyStatus {
                         state -> {
                             if (!recovering.getAsBoolean()) {
                                 events.happened(
-                                        line(state).detail("revision", stores.keys().revision()));
+                                        line(state)
+                                                .detail("revision", stores.keys().revision())
+                                                .event("standby"));
                             }
                         });
     }

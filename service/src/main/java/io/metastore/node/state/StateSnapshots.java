@@ -106,7 +106,8 @@ public final class StateSnapshots {
                             LogLine.info(
                                             "took over the state of another member, because the log"
                                                     + " does not reach back to where this one was")
-                                    .detail("revision", stores.keys().revision()));
+                                    .detail("revision", stores.keys().revision())
+                                    .event("snapshot"));
         }
         return true;
     }

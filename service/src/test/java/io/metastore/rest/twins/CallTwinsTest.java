@@ -28,6 +28,8 @@ final class CallTwinsTest {
                     entry("GET /api/v1/find", "searches for text"),
                     entry("GET /api/v1/restore", "shows what restoring would change"),
                     entry("POST /api/v1/restore", "puts keys back to an earlier revision"),
+                    entry("GET /api/v1/recent/events", "tells what has happened to the cluster"),
+                    entry("GET /api/v1/recent/figures", "has the figures of the last hour"),
                     entry("GET /api/v1/locks", "lists locks and those who wait for them"),
                     entry("GET /api/v1/settings", "shows the settings in effect"),
                     entry("POST /api/v1/settings/reload", "changes no data; see ReloadIT for both"),

@@ -1,0 +1,82 @@
+package io.metastore.app.metrics;
+
+import io.metastore.node.Node;
+import io.metastore.node.maintenance.RecentActivity.Sample;
+import io.metastore.node.state.StateFigures;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the counters of this member into the figures since the last call or its creation. One
+ * thread.
+ */
+public final class FigureSampler implements Supplier<Sample> {
+    private static final double QUANTILE = 0.99;
+
+    private final Node node;
+    private final NodeHistograms histograms;
+    private final LongSupplier connections;
+    private final Quantile responses = new Quantile();
+    private final Quantile syncs = new Quantile();
+    private long lastNanos = System.nanoTime();
+    private long lastWrites;
+    private long lastReads;
+
+    public FigureSampler(Node node, NodeHistograms histograms, LongSupplier connections) {
+        this.node = node;
+        this.histograms = histograms;
+        this.connections = connections;
+        lastWrites = node.stats().puts() + node.stats().deletes();
+    }
+
+    @Override
+    public Sample get() {
+        long nanos = System.nanoTime();
+        float seconds = Math.max(1, nanos - lastNanos) / 1e9f;
+        long writes = node.stats().puts() + node.stats().deletes();
+        long reads = node.stats().ranges();
+        StateFigures state = node.stateFigures();
+        var sample =
+                new Sample(
+                        System.currentTimeMillis(),
+                        (writes - lastWrites) / seconds,
+                        (reads - lastReads) / seconds,
+                        responses.next(histograms.requests()),
+                        syncs.next(List.of(histograms.walFsync())),
+                        node.watches().stats().watchers(),
+                        state.leases(),
+                        connections.getAsLong(),
+                        state.sizeBytes());
+        lastNanos = nanos;
+        lastWrites = writes;
+        lastReads = reads;
+        return sample;
+    }
+
+    /** For histograms whose bounds double from one millisecond on. */
+    static final class Quantile {
+        private static final int BOUNDS = DurationHistogram.Buckets.MILLIS.bounds().size();
+
+        private long[] before = new long[BOUNDS + 1];
+
+        /**
+         * The bound in milliseconds that 99 % of the new durations did not exceed; null if there
+         * are none. Durations beyond the last bound count as twice as much.
+         */
+        @Nullable Integer next(Iterable<DurationHistogram> histograms) {
+            long[] old = before;
+            before = new long[BOUNDS + 1];
+            for (DurationHistogram histogram : histograms) {
+                histogram.addCountsTo(before);
+            }
+            long all = before[BOUNDS] - old[BOUNDS];
+            int bound = 0;
+            while (bound < BOUNDS && before[bound] - old[bound] < QUANTILE * all) {
+                bound++;
+            }
+            return all > 0 ? 1 << bound : null;
+        }
+    }
+}

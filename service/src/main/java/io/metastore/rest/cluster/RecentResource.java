@@ -1,0 +1,122 @@
+package io.metastore.rest.cluster;
+
+import static io.metastore.rest.resource.Resources.uni;
+import static org.eclipse.microprofile.openapi.annotations.enums.ParameterIn.QUERY;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.metastore.input.Ids;
+import io.metastore.node.Node;
+import io.metastore.node.maintenance.RecentActivity;
+import io.metastore.node.membership.SeenEvent;
+import io.metastore.rest.exchange.Call;
+import io.metastore.rest.resource.Items;
+import io.smallrye.mutiny.Uni;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.jspecify.annotations.Nullable;
+
+/** What the members remember of the recent past. It responds without a leader, too. Event loop. */
+@Path("/recent")
+public final class RecentResource {
+    public record ClusterEvent(
+            String time,
+            @Schema(description = "Such as leader, member-down or backup. More may be added.")
+                    String kind,
+            @Schema(description = "info, warn or error.") String level,
+            String message,
+            @Schema(description = "The values of the message, named as in the log's JSON format.")
+                    Map<String, String> facts,
+            @Schema(description = "The names of the members that saw it.") List<String> seenBy) {}
+
+    public record Figures(
+            String member,
+            long intervalMillis,
+            long keys,
+            long diskFreeBytes,
+            List<FigureSample> samples) {}
+
+    @Schema(description = "The durations are upper bounds for 99 %, and missing if none occurred.")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record FigureSample(
+            long unixMillis,
+            float writesPerSecond,
+            float readsPerSecond,
+            @Nullable Integer responseMillis,
+            @Nullable Integer syncMillis,
+            long watchers,
+            long leases,
+            long connections,
+            long dataBytes) {}
+
+    private final Node node;
+
+    public RecentResource(Node node) {
+        this.node = node;
+    }
+
+    @GET
+    @Path("/events")
+    @Operation(
+            summary = "What has happened to the cluster, the newest first.",
+            description =
+                    "From all members that respond. Each keeps the last 50 events of each kind"
+                            + " since its start.")
+    public Uni<Items<ClusterEvent>> listRecentEvents(@Context Call call) {
+        node.services().recent().noteEvents();
+        return uni(node.membership().timeline().read(call.caller()))
+                .map(events -> Items.all(events.stream().map(RecentResource::event)));
+    }
+
+    @GET
+    @Path("/figures")
+    @Operation(summary = "The figures of this member in the last hour, the oldest first.")
+    @Parameter(
+            name = "after",
+            in = QUERY,
+            description = "Leaves out the samples up to this unixMillis.",
+            schema = @Schema(type = SchemaType.INTEGER, format = "int64", minimum = "0"))
+    public Uni<Figures> getRecentFigures(@Context Call call) {
+        long after = call.parameters().number("after", 0);
+        return uni(node.services().recent().samples(after, call.caller())).map(this::figures);
+    }
+
+    private static ClusterEvent event(SeenEvent event) {
+        return new ClusterEvent(
+                Instant.ofEpochMilli(event.unixMillis()).toString(),
+                event.kind(),
+                event.level(),
+                event.message(),
+                event.facts(),
+                event.seenBy());
+    }
+
+    private Figures figures(List<RecentActivity.Sample> samples) {
+        return new Figures(
+                Ids.text(node.cluster().self()),
+                RecentActivity.SAMPLE_MILLIS,
+                node.stateFigures().keys(),
+                node.space().disk().freeBytes(),
+                samples.stream().map(RecentResource::sample).toList());
+    }
+
+    private static FigureSample sample(RecentActivity.Sample sample) {
+        return new FigureSample(
+                sample.unixMillis(),
+                sample.writesPerSecond(),
+                sample.readsPerSecond(),
+                sample.responseMillis(),
+                sample.syncMillis(),
+                sample.watchers(),
+                sample.leases(),
+                sample.connections(),
+                sample.dataBytes());
+    }
+}

@@ -1,0 +1,62 @@
+import {html, useState} from '../../lib.js';
+import {sentences, t} from '../../i18n/text.js';
+import {Button} from '../../parts/controls.js';
+import {Clock, clockText} from '../../parts/revision-time.js';
+import {downSince, folded} from './events.js';
+
+/** @typedef {import('../../api/recent.js').ClusterEvent} ClusterEvent */
+
+const ROWS = 6;
+
+/** Kinds that have a text in each language. Others show the line of the log. */
+const TRANSLATED = [
+  'leader', 'no-leader', 'member-down', 'member-missing', 'member-back', 'alarm', 'alarm-cleared', 'start', 'compaction',
+  'backup', 'defragmentation', 'level',
+];
+
+/** Kinds for which it matters who saw them, because members may disagree or the text names nobody. */
+const WITNESSED = ['no-leader', 'member-down', 'member-missing', 'snapshot', 'handover', 'quota'];
+
+/** @type {Record<string, string>} */
+const TONES = {info: 'quiet', warn: 'warn', error: 'bad'};
+
+/** @param {ClusterEvent} event */
+function textOf({kind, message, facts}) {
+  if (!TRANSLATED.includes(kind)) return message;
+  const {since, revision, term} = facts;
+  return t(`timeline.event.${kind}`,
+    {...facts, since: since && clockText(since), revision: Number(revision), term: Number(term), level: facts['cluster-level']});
+}
+
+/**
+ * What has happened to the cluster.
+ *
+ * @param {{events: ClusterEvent[]|undefined}} props
+ */
+export function Timeline({events}) {
+  const [all, setAll] = useState(false);
+  if (!events?.length) return null;
+  const rows = all ? events.map(event => ({event, earlier: 0})) : folded(events).slice(0, ROWS);
+  return html`<section class="section">
+    <h2>${t('timeline.title')}</h2>
+    <ol class="timeline" aria-label=${t('timeline.title')}>${rows.map(({event, earlier}) => html`<li>
+      <${Clock} at=${event.time} />
+      <i class=${`dot ${TONES[event.level] ?? 'quiet'}`}></i>
+      <span>${textOf(event)}${' '}<span class="quiet">${sentences(
+        earlier > 0 && t('timeline.earlier', {count: earlier}),
+        WITNESSED.includes(event.kind) && t('timeline.seenBy', {names: event.seenBy.join(', ')}))}</span></span>
+    </li>`)}</ol>
+    ${(all || events.length > rows.length) && html`<${Button} kind="quiet" onClick=${() => setAll(!all)}>
+      ${all ? t('timeline.fewer') : t('timeline.all', {count: events.length})}<//>`}
+  </section>`;
+}
+
+/**
+ * Says since when a member has not responded, if that is known.
+ *
+ * @param {{events: ClusterEvent[]|undefined, id: string}} props
+ */
+export function DownSince({events, id}) {
+  const since = downSince(events, id);
+  return since && html`<div class="quiet member-version">${t('timeline.since', {time: clockText(since)})}</div>`;
+}

@@ -1,0 +1,83 @@
+import assert from 'node:assert/strict';
+import http from 'node:http';
+import {setTimeout as pause} from 'node:timers/promises';
+import {answer, checkAccessibility, envelope, openConsole, test} from './harness.js';
+import {startCluster} from './members.js';
+
+const KEYS = 100_000;
+const KEYS_PER_BATCH = 10_000;
+const [WRITER, LISTER] = ['127.0.0.2', '127.0.0.3'];
+
+/** Sends a request again and again from an address, until the returned function is called. */
+function repeat(localAddress, url, options, pauseMillis) {
+  const agent = new http.Agent({keepAlive: true, localAddress});
+  let running = true;
+  const ended = (async () => {
+    while (running) {
+      const due = pause(pauseMillis);
+      const status = await new Promise((resolve, reject) => {
+        http.request(url, {...options, agent}, response => response.resume().on('end', () => resolve(response.statusCode)))
+          .on('error', reject).end();
+      });
+      assert.equal(status, 200);
+      await due;
+    }
+  })();
+  return async () => {
+    running = false;
+    await ended;
+    agent.destroy();
+  };
+}
+
+test('two clicks lead from the overview to the client that rewrites a key and the one that lists everything', async t => {
+  const cluster = await startCluster(1, ['--max-txn-ops', KEYS_PER_BATCH]);
+  const {url} = cluster.members[0];
+  const {page, store, open} = await openConsole(t, {url});
+  const clients = [];
+  t.after(() => Promise.all(clients.map(stop => stop())));
+  t.after(cluster.stop);
+  for (let first = 0; first < KEYS; first += KEYS_PER_BATCH) {
+    const operations = Array.from({length: KEYS_PER_BATCH}, (_, at) => ({op: 'put', key: `/jobs/${first + at}`, value: 'x'}));
+    await store.post('/api/v1/batch', {operations});
+  }
+  await open('overview');
+  clients.push(repeat(WRITER, `${url}/kv/?key=/jobs/4242`, {method: 'PUT'}, 25));
+  clients.push(repeat(LISTER, `${url}/api/v1/keys?keysOnly=true`, {headers: {Accept: 'application/x-ndjson'}}, 1000));
+  const table = name => page.getByRole('table', {name, exact: true});
+  const client = address => table('Clients').getByRole('link', {name: address, exact: true});
+
+  await page.getByRole('link', {name: 'Who causes the load?'}).click();
+  await client(WRITER).waitFor();
+  await client(LISTER).waitFor();
+  await table('Keys').getByText('all keys').waitFor();
+
+  await table('Keys').getByRole('link', {name: '/jobs/4242', exact: true}).click();
+  await page.getByText('Only keys that begin with').waitFor();
+  await client(WRITER).waitFor();
+  assert.equal(await client(LISTER).count(), 0);
+});
+
+test('the space is shown by folder, with the history apart', async t => {
+  const {page, store, open} = await openConsole(t);
+  for (let i = 0; i < 3; i++) await store.put('/spacious/logs/a', 'x'.repeat(100 * 1024));
+  await open('top', null, `?tab=space&prefix64=${Buffer.from('/spacious/').toString('base64url')}`);
+  await page.getByRole('row', {name: /\/spacious\/logs\/.* 100\sKiB .* 200\sKiB/}).waitFor();
+});
+
+test('the load names members that are missing, and shows names as text', async t => {
+  const {page, open} = await openConsole(t, {width: 390, height: 844});
+  const load = {requests: 812.3, writes: 811, bytes: 90211.5, events: 0};
+  await answer(page, /\/api\/v1\/top\?/, 200, envelope({
+    seconds: 3, approximate: false, total: load,
+    members: [{id: '1', name: 'm1', state: 'counted', load}, {id: '2', name: 'm2', state: 'unsupported'}],
+    clients: [{user: '<b>alice</b>', address: '10.0.0.7', load}],
+    connections: [{user: '<b>alice</b>', address: '10.0.0.7:51234', api: 'grpc', load}],
+    prefixes: [{prefix: '', load}], keys: [{key64: '_w', range: true, load}],
+  }));
+  await open('top');
+  await page.getByText('m2 runs an older program.').waitFor();
+  for (const name of ['<b>alice</b>', '10.0.0.7:51234', /^\\xff ?\*$/]) await page.getByRole('link', {name}).waitFor();
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+  await checkAccessibility(page);
+});
