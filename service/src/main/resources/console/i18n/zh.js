@@ -326,7 +326,7 @@ export default {
   'keys.restorePlan.other': '{count} 个键将更改。',
   'keys.restoreDeleted.other': '其中 {count} 个将被删除。',
   'keys.restoreMore.other': '另有 {count} 个键未显示。',
-  'keys.restoreConflict.other': '已恢复 {count} 个键。{key} 在此期间已更改，因此它及其后的键保持不变。',
+  'keys.restoreConflict.other': '已恢复 {count} 个键。{key} 在此期间已更改，因此它及其后的键保持不变。请先停止写入该键的程序，等列表更新后再试。',
   'keys.exported.other': '{count} 个键',
   'keys.imported.other': '已写入 {count} 个键。',
   'keys.existing.other': '{count} 个键已存在。',

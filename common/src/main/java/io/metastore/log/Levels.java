@@ -67,9 +67,10 @@ final class Levels {
         // The same is true for its errors about clients that violate HTTP/2.
         levels.put("io.vertx.core.net.impl.ConnectionBase", java.util.logging.Level.OFF);
         // These would log each attempt to reach the collector of traces.
-        for (String category : List.of("io.opentelemetry", "io.grpc.internal.ManagedChannelImpl")) {
-            levels.put(category, debug ? Level.INFO : java.util.logging.Level.OFF);
-        }
+        levels.put("io.opentelemetry", java.util.logging.Level.OFF);
+        levels.put(
+                "io.grpc.internal.ManagedChannelImpl",
+                debug ? Level.INFO : java.util.logging.Level.OFF);
         return levels;
     }
 

@@ -71,6 +71,10 @@ final class QueryParser {
         if (!negated && !take("==") && !take("=")) {
             throw expected("=, != or a comma");
         }
+        // Whoever writes => or =~ expects an operator, and would find nothing.
+        if (at < text.length() && "<>~=".indexOf(text.charAt(at)) >= 0) {
+            throw expected("a value, or a backslash if this is part of it,");
+        }
         return new Condition(path, negated, word(",").strip(), label);
     }
 

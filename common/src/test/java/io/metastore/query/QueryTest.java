@@ -74,6 +74,7 @@ final class QueryTest {
                                | a..b=1 |     | where needs the name of a field at character 3, before ".b=1"
                                | a=1,   |     | where needs the name of a field at the end of "a=1,"
                                | a>1    |     | where needs =, != or a comma at character 2, before ">1"
+                               | a=~b   |     | where needs a value, or a backslash if this is part of it, at character 3, before "~b"
                                | !a=1   |     | where needs a comma at character 3, before "=1"
                                | a[x]   |     | where needs a number or *, and then ], at character 3, before "x]"
                                | a=\\   |     | where needs a character after the backslash at the end of "a=\\"
@@ -127,7 +128,7 @@ final class QueryTest {
             assertThat(JSON.readTree(shown).get(path)).as(path).isEqualTo(field.getValue());
             if (field.getValue().isValueNode() && !field.getValue().isNull()) {
                 String anyElement = path.replaceAll("\\[[0-9]+]", "");
-                String value = field.getValue().asText().replaceAll("[\\\\,]", "\\\\$0");
+                String value = field.getValue().asText().replaceAll("[\\\\,<>~=]", "\\\\$0");
                 if (value.equals(value.strip())) {
                     assertThat(
                                     Query.parse("", anyElement + "=" + value, "")

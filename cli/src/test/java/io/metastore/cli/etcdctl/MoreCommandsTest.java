@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.admin.UpgradeStatusResponse;
+import io.metastore.api.etcdserverpb.AuthenticateResponse;
 import io.metastore.api.etcdserverpb.DefragmentResponse;
 import io.metastore.api.etcdserverpb.LeaseLeasesResponse;
 import io.metastore.api.etcdserverpb.LeaseStatus;
@@ -15,6 +16,8 @@ import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.disk.Modes;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,6 +155,21 @@ class MoreCommandsTest {
                         "endpoint-hashkv.json is incomplete: ",
                         host + "/metrics.txt is incomplete: cannot reach http://")
                 .doesNotContain("endpoint-status.json");
+    }
+
+    @Test
+    void a_member_that_is_silent_at_the_sign_in_does_not_hide_the_others() throws Exception {
+        server.reply("Auth/Authenticate", AuthenticateResponse.getDefaultInstance());
+        server.reply("Maintenance/Status", StatusResponse.newBuilder().setVersion("3.7.0").build());
+
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String both =
+                    "--endpoints=127.0.0.1:" + silent.getLocalPort() + "," + server.endpoint();
+            assertThat(script.run("endpoint", "status", both, "--user=a:b", "--command-timeout=2s"))
+                    .isOne();
+        }
+
+        assertThat(script.out()).contains("3.7.0");
     }
 
     @Test

@@ -42,6 +42,20 @@ final class FindCommandTest {
 
             assertThat(script.run("find", "-l", "app=web", "--rev=3")).isZero();
             assertThat(script.out()).isEqualTo("/p/a\n/p/b\n");
+
+            for (String command :
+                    List.of(
+                            "user add root:r",
+                            "user add alice:a",
+                            "role add one",
+                            "role grant-permission one read /p/b",
+                            "user grant-role alice one",
+                            "auth enable")) {
+                assertThat(script.run(command.split(" ", -1))).as(script.err()).isZero();
+            }
+            assertThat(script.run("find", "--user=alice:a", "/p")).as(script.err()).isZero();
+            assertThat(script.out()).isEqualTo("/p/b\n");
+            assertThat(script.err()).contains("only the keys that this user may read");
         }
     }
 

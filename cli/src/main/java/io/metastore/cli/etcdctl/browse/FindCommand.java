@@ -42,6 +42,7 @@ public final class FindCommand {
     private final SearchRequest request;
     private final Query query;
     private final Hits hits;
+    private boolean hasRead;
     private long encrypted;
     private long unreadable;
 
@@ -92,13 +93,30 @@ public final class FindCommand {
     }
 
     private int run() {
-        if (query.isEmpty() || !searchOnMember()) {
+        if (query.isEmpty()) {
+            searchText();
+        } else if (!searchOnMember()) {
             searchHere();
         }
         hits.end();
         skipped(encrypted, "that Kubernetes has encrypted");
         skipped(unreadable, "in neither JSON nor a known format of Kubernetes");
         return ExitCodes.OK;
+    }
+
+    /** Only a member can leave out the keys that a user may not read. */
+    private void searchText() {
+        try {
+            searchHere();
+        } catch (StatusRuntimeException failure) {
+            String message = failure.getStatus().getDescription();
+            if (hasRead
+                    || request.getText().isEmpty()
+                    || !EtcdError.PERMISSION_DENIED.message().equals(message)
+                    || !searchOnMember()) {
+                throw failure;
+            }
+        }
     }
 
     private void skipped(long values, String reason) {
@@ -157,6 +175,7 @@ public final class FindCommand {
         boolean keysOnly = query.isEmpty() && !request.getInValues();
         KeyRange range = KeyRange.prefix(request.getPrefix());
         KeyPages keys = new KeyPages(call.client(), range, request.getRevision(), keysOnly);
+        hasRead = true;
         while (keys.hasNext()) {
             KeyValue key = keys.next();
             if (hasText(key.getKey()) || (request.getInValues() && hasText(key.getValue()))) {

@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.cluster;
 
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.HashKVResponse;
@@ -11,6 +12,7 @@ import io.metastore.cli.etcdctl.command.Client;
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.command.RpcErrors;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import java.util.ArrayList;
@@ -87,7 +89,7 @@ public final class EndpointCommands {
         List<Report<T>> reports = new ArrayList<>();
         Members members = Members.chosen(call);
         for (String endpoint : members.endpoints()) {
-            try (Client member = call.connectTo(endpoint)) {
+            try (Client member = connect(call, endpoint)) {
                 T response = request.apply(member.stub(MaintenanceGrpc::newBlockingStub));
                 reports.add(new Report<>(endpoint, response));
             } catch (StatusRuntimeException e) {
@@ -100,5 +102,19 @@ public final class EndpointCommands {
         }
         call.print(new EndpointAnswer<>(reports, layout));
         return members.exitCode(code);
+    }
+
+    /** Etcdctl gives up if one member does not answer its sign-in, and shows none of the others. */
+    private static Client connect(Invocation call, String endpoint) {
+        try {
+            return call.connectTo(endpoint);
+        } catch (CommandFailure failure) {
+            if (!call.isEtcdctl()
+                    && failure.getCause() instanceof StatusRuntimeException silence
+                    && silence.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                throw silence;
+            }
+            throw failure;
+        }
     }
 }

@@ -36,7 +36,7 @@ record SettingsAnswer(List<Report> reports) implements Answer {
             change.put("value", each.getValue());
             changed.add(change);
         }
-        if (changed.isEmpty()) {
+        if (changed.isEmpty() && response.getNeedRestartCount() == 0) {
             lines.add("  nothing has changed");
         }
         response.getNeedRestartList().forEach(name -> lines.add("  " + name + " needs a restart"));

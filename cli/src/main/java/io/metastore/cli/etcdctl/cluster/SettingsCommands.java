@@ -116,13 +116,18 @@ public final class SettingsCommands {
     }
 
     private static String reason(RuntimeException failure) {
-        if (!(failure instanceof StatusRuntimeException refusal)) {
+        // A failed sign-in has the status as its cause.
+        Throwable cause = failure instanceof CommandFailure ? failure.getCause() : failure;
+        if (!(cause instanceof StatusRuntimeException refusal)) {
             return String.valueOf(failure.getMessage());
         }
         String description = String.valueOf(refusal.getStatus().getDescription());
         if (description.equals(EtcdError.PERMISSION_DENIED.message())
                 || description.equals(EtcdError.USER_EMPTY.message())) {
             return description + "; use --user with a user that has the role root";
+        }
+        if (refusal.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            return "does not respond; repeat the command when it does";
         }
         if (refusal.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
             return "this is etcd, or an older MetaStore that changes settings only with a restart";
