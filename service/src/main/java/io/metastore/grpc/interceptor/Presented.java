@@ -36,8 +36,7 @@ public record Presented(Credentials credentials, Origin origin, boolean acceptsS
         String certificate = users.areOn() && !gateway ? certificateName(call) : null;
         return new Presented(
                 Credentials.of(headers.get(TOKEN), headers.get(AUTHORIZATION), certificate),
-                new Origin(
-                        address(call), gateway ? "gateway" : "grpc", current().origin().trace()),
+                new Origin(address(call), gateway ? "gateway" : "grpc", current().origin().trace()),
                 headers.containsKey(OwnHeaders.ACCEPT_STANDBY));
     }
 

@@ -162,7 +162,8 @@ public final class Caller implements Executor {
         return counted(
                 request,
                 kind,
-                trail.record(this, request, false, () -> run(kind, request, permission, operation)));
+                trail.record(
+                        this, request, false, () -> run(kind, request, permission, operation)));
     }
 
     /** Runs an operation that changes nothing and is only for the role root. */
