@@ -83,6 +83,8 @@
     <e2e.without.s3>s3</e2e.without.s3>
     <e2e.without.examples>examples</e2e.without.examples>
     <e2e.without.release>release</e2e.without.release>
+    <!-- These need only a JDK, but more time than a standard run has. -->
+    <e2e.without.operations>operations</e2e.without.operations>
   </properties>
 
   <build>
@@ -117,7 +119,7 @@
             <e2e.logs>${project.build.directory}/e2e-logs</e2e.logs>
             <io.netty.noUnsafe>true</io.netty.noUnsafe>
           </systemPropertyVariables>
-          <excludedGroups>${e2e.without.small-disk},${e2e.without.faults},${e2e.without.s3},${e2e.without.examples},${e2e.without.release}</excludedGroups>
+          <excludedGroups>${e2e.without.small-disk},${e2e.without.faults},${e2e.without.s3},${e2e.without.examples},${e2e.without.release},${e2e.without.operations}</excludedGroups>
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
@@ -151,6 +153,20 @@
       <id>examples</id>
       <properties>
         <e2e.without.examples>none</e2e.without.examples>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Standbys, repairs, top, tracing and reloads with real processes: -Poperations -->
+      <id>operations</id>
+      <properties>
+        <e2e.without.operations>none</e2e.without.operations>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A full run has them, too. The parent's profile of this name has the amounts. -->
+      <id>full</id>
+      <properties>
+        <e2e.without.operations>none</e2e.without.operations>
       </properties>
     </profile>
     <profile>

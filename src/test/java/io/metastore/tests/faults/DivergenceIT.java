@@ -33,6 +33,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -110,6 +111,7 @@ final class DivergenceIT {
     }
 
     @Test
+    @Tag("operations")
     void a_member_without_its_vote_replaces_itself_in_the_same_process() throws IOException {
         Cluster cluster = launcher.steady().start("--auto-repair");
         Member lost = cluster.followers().get(0);

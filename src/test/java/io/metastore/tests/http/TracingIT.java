@@ -25,10 +25,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member sends spans if it is told to, and otherwise knows nothing of them. */
 @OnCluster(members = 1, storages = Storage.MEMORY, products = Product.METASTORE)
+@Tag("operations")
 final class TracingIT {
     private static final Duration MAX = Duration.ofSeconds(30);
     private static final String PARENT = "00f067aa0ba902b7";

@@ -28,10 +28,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One member whose settings change in every way while it runs. */
+@Tag("operations")
 final class ReloadIT {
     private static final Duration WAIT_MAX = Duration.ofMinutes(2);
     private static final String SECRET = "hush-hush";

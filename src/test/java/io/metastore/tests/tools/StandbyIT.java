@@ -26,10 +26,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A standby of a real MetaStore or etcd, with the commands as processes. */
 @OnCluster(members = 1, storages = Storage.MEMORY)
+@Tag("operations")
 final class StandbyIT {
     private final Launcher launcher;
     private final Path scratch;

@@ -28,11 +28,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/troubleshooting.md from "it is slow" to the clients. */
 @OnCluster(members = 1, storages = Storage.MEMORY, products = Product.METASTORE)
+@Tag("operations")
 final class TopIT {
     private static final Path PAGE =
             Path.of(System.getProperty("basedir", "."), "..", "..", "docs", "troubleshooting.md");
