@@ -62,6 +62,7 @@ export function SearchResults({place}) {
   const {hits, scanned, skipped, running, more, problem, stop} = useSearch(place);
   const options = ['both', 'key', 'value'].map(value => ({value, text: t(`keys.in.${value}`)}));
   const shown = argument(place.prefix);
+  const flags = partsOf(place).map(([name, text]) => `--${name}=${text}`);
   return html`
     <${Bar} place=${place} />
     <div class="list-status">
@@ -72,7 +73,7 @@ export function SearchResults({place}) {
       ${skipped > 0 && html`<span>${t('keys.skipped', {count: skipped})}</span>`}
       ${running && html`<${Button} kind="quiet" onClick=${stop}>${t('keys.stop')}<//>`}
       <${AsCommand} commands=${{
-        metastore: ['find', '--prefix', shown, ...partsOf(place).map(([name, text]) => `--${name}=${text}`),
+        metastore: ['find', '--prefix', shown, ...flags,
           ...(place.search ? [...(place.in === 'key' ? [] : ['--values']), ...operands(place.search)] : [])],
         curl: {path: 'api/v1/find', query: {prefix: shown, ...parametersOf(place)}},
       }} />

@@ -39,7 +39,7 @@ export function Space({view: {prefix = new Uint8Array()}}) {
       <${Button} disabled=${space.loading} onClick=${space.reload}>${t('top.measureAgain')}<//>
       <span role="status">${reading && t('top.reading', {size: bytes(reading.readBytes)})}</span>
       <${AsCommand} commands=${{
-        metastore: ['top', '--space', ...(shown ? operands(shown) : [])],
+        metastore: ['top', '--space', ...operands(...(shown ? [shown] : []))],
         curl: {path: 'api/v1/top/space', query: {prefix: shown}},
       }} />
     </div>
