@@ -55,8 +55,25 @@ final class ReloadIT {
                 bySignal(member, client);
                 anInvalidFileChangesNothing(member, client);
                 byCommandAndOverHttp(member, client);
-                byTheOverrideFile(member, client);
                 debugShowsNoSecretAndEnds(member, client);
+            }
+        }
+    }
+
+    /** With such a file, a member reloads at times of its own, which would disturb the above. */
+    @Test
+    void the_override_file_needs_no_signal() throws Exception {
+        Path overrides = directory.resolve("overrides.yaml");
+        String file = write("override-file: " + overrides + "\n").toString();
+        try (RunningTool member = RunningTool.start(directory, "server", "--config-file", file)) {
+            awaitLine(member, "ready to serve client requests");
+
+            Files.writeString(overrides, "leader-priority: 4\n");
+
+            awaitLine(member, "leader-priority from 1 to 4");
+            try (Client client = new Client(port)) {
+                var version = client.admin().version(VersionRequest.getDefaultInstance());
+                assertThat(version.getLeaderPriority()).isEqualTo(4);
             }
         }
     }
@@ -107,14 +124,6 @@ final class ReloadIT {
                         "{\"name\":\"auto-compaction-retention\",\"previous\":\"100ms\",\"value\":\"0\"}");
     }
 
-    private void byTheOverrideFile(RunningTool member, Client client) throws IOException {
-        Files.writeString(directory.resolve("overrides.yaml"), "leader-priority: 4\n");
-
-        awaitLine(member, "leader-priority from 1 to 4");
-        assertThat(client.admin().version(VersionRequest.getDefaultInstance()).getLeaderPriority())
-                .isEqualTo(4);
-    }
-
     private void debugShowsNoSecretAndEnds(RunningTool member, Client client) throws Exception {
         assertThat(member.err()).doesNotContain("request stats");
         var debug = LogLevelRequest.newBuilder().setLogLevel("debug").setDurationMillis(600_000);
@@ -163,7 +172,6 @@ final class ReloadIT {
                 settings
                         + """
                         data-dir: %1$s/data
-                        override-file: %1$s/overrides.yaml
                         listen-client-urls: %2$s
                         advertise-client-urls: %2$s
                         initial-advertise-peer-urls: %3$s
