@@ -13,23 +13,28 @@ import io.metastore.kubernetes.FieldTree;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Parses some fields of a JSON value, and only checks the others. Any thread. */
+/** Parses some fields of a JSON value, and only checks the others. */
 final class JsonPart {
+    /** A node can take thirty times the memory of its text. */
+    static final int NODES_MAX = 100_000;
+
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final JsonFactory JSON =
             JsonFactory.builder().disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
     private static final ByteString BYTE_ORDER_MARK = ByteString.copyFromUtf8("\uFEFF");
 
+    private int nodes;
+
     private JsonPart() {}
 
-    /** Null unless the value is one object or one list. */
+    /** Null unless the value is one object or one list, and the fields are not too many. */
     static @Nullable JsonNode parse(ByteString value, FieldTree wanted) {
         if (!beginsWithBracket(value)) {
             return null;
         }
         try (JsonParser json = JSON.createParser(value.toByteArray())) {
             json.nextToken();
-            JsonNode part = read(json, wanted);
+            JsonNode part = new JsonPart().read(json, wanted);
             return json.nextToken() == null ? part : null;
         } catch (IOException | NumberFormatException notJson) {
             return null;
@@ -46,7 +51,10 @@ final class JsonPart {
     }
 
     /** The parser limits the depth. */
-    private static JsonNode read(JsonParser json, FieldTree wanted) throws IOException {
+    private JsonNode read(JsonParser json, FieldTree wanted) throws IOException {
+        if (++nodes > NODES_MAX) {
+            throw new IOException("too many elements");
+        }
         return switch (json.currentToken()) {
             case START_OBJECT -> object(json, wanted);
             case START_ARRAY -> list(json, wanted);
@@ -57,7 +65,7 @@ final class JsonPart {
         };
     }
 
-    private static JsonNode object(JsonParser json, FieldTree wanted) throws IOException {
+    private JsonNode object(JsonParser json, FieldTree wanted) throws IOException {
         ObjectNode object = NODES.objectNode();
         for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
             FieldTree below = wanted.child(name);
@@ -71,7 +79,7 @@ final class JsonPart {
         return object;
     }
 
-    private static JsonNode list(JsonParser json, FieldTree wanted) throws IOException {
+    private JsonNode list(JsonParser json, FieldTree wanted) throws IOException {
         ArrayNode list = NODES.arrayNode();
         while (json.nextToken() != JsonToken.END_ARRAY) {
             list.add(read(json, wanted));

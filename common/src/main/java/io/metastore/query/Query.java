@@ -21,7 +21,10 @@ public final class Query {
         DIFFERS,
         /** Kubernetes has encrypted the value. */
         ENCRYPTED,
-        /** The value is neither an object or list in JSON, nor a known kind of Kubernetes. */
+        /**
+         * The value is neither an object or list in JSON, nor a known kind of Kubernetes. Or the
+         * fields that the query names are too large.
+         */
         UNREADABLE
     }
 
@@ -105,7 +108,8 @@ public final class Query {
             JsonNode field = path.in(object);
             fields.set(path.text(), field.isMissingNode() ? fields.nullNode() : field);
         }
-        return new Result(Verdict.MATCHES, fields.toString());
+        String text = ShownFields.text(fields);
+        return new Result(text == null ? Verdict.UNREADABLE : Verdict.MATCHES, text);
     }
 
     private static @Nullable JsonNode read(ByteString value, FieldTree wanted) {

@@ -87,6 +87,26 @@ final class QueryTest {
     }
 
     @Test
+    void half_a_surrogate_pair_is_shown_as_an_escape() {
+        var cut = ByteString.copyFromUtf8("{\"name\":\"ab\\ud83d\"}");
+
+        assertThat(Query.parse("", "", "name").apply(cut).fields())
+                .isEqualTo("{\"name\":\"ab\\uD83D\"}");
+    }
+
+    @Test
+    void a_value_is_skipped_if_its_fields_would_fill_the_heap() {
+        var many = ByteString.copyFromUtf8("[" + "{},".repeat(JsonPart.NODES_MAX) + "{}]");
+        String half = "x".repeat(ShownFields.BYTES_MAX / 2);
+        var large = ByteString.copyFromUtf8("{\"a\":{\"b\":\"" + half + "\"}}");
+
+        assertThat(Query.parse("", "x=1", "").apply(many).verdict()).isEqualTo(Verdict.UNREADABLE);
+        assertThat(Query.parse("", "", "a").apply(large).verdict()).isEqualTo(Verdict.MATCHES);
+        assertThat(Query.parse("", "", "a,a.b").apply(large).verdict())
+                .isEqualTo(Verdict.UNREADABLE);
+    }
+
+    @Test
     void a_query_has_limits() {
         assertThatThrownBy(() -> Query.parse("", "a,".repeat(32) + "a", ""))
                 .hasMessage("where has more than 32 items");
