@@ -80,7 +80,7 @@ public final class Standbys {
                                 "--from=" + spec.from(),
                                 "--yes",
                                 Agents.WORK_DIRECTORY)
-                        : command(names, "promote", "--accept-data-loss");
+                        : command(names, "promote", "--from=" + spec.from(), "--accept-data-loss");
         BackupAccess access =
                 BackupAccess.NONE
                         .asRoot(names)

@@ -27,10 +27,12 @@ final class Grow {
                         .filter(volume -> MetadataSync.isHeldBy(volume, learner))
                         .isPresent();
         Optional<Decision> stale = staleVolume(state, learner.ordinal());
-        if (!learner.started() && !own && stale.isPresent()) {
+        Optional<Pod> pod = state.pod(learner.ordinal());
+        // A learner that repairs itself has a new ID on a volume with the mark of the old one.
+        boolean mayRepair = pod.filter(running -> !running.failed()).isPresent();
+        if (!learner.started() && !own && stale.isPresent() && !mayRepair) {
             return stale;
         }
-        Optional<Pod> pod = state.pod(learner.ordinal());
         if (!learner.started() && pod.filter(Grow::knowsOldList).isPresent()) {
             return Optional.of(
                     new Act(

@@ -29,8 +29,12 @@ final class Following {
                     CONDITION,
                     "NoFollower",
                     ("the cluster is a standby and rejects writes, but the operator runs no follower. Set spec.standby.from"
-                                    + " to follow the primary (%s), and then spec.standby.promote if it is to take writes")
-                            .formatted(report.primary()));
+                                    + " to follow the primary%s, and then spec.standby.promote if it is to take writes")
+                            // After a switch, this is an address in the primary's own network.
+                            .formatted(
+                                    report.stage() == ModeReport.Stage.Yielded
+                                            ? ""
+                                            : " (" + report.primary() + ")"));
         }
         if (!report.obstacle().isEmpty()) {
             return Finding.fails(CONDITION, "FollowerGaveUp", report.obstacle());

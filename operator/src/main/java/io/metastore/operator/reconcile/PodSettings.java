@@ -96,6 +96,8 @@ public class PodSettings {
             return false;
         }
         Map<String, String> values = differences(flags, MemberPods.flags(template.getSpec()));
+        // It changes with spec.standby, and only the first start of a cluster uses it.
+        values.remove("initial-cluster-token");
         if (!cluster.getSpec().leaderZonesOrEmpty().isEmpty()) {
             values.compute(PRIORITY, (name, option) -> overrides(pod).get(name));
         }

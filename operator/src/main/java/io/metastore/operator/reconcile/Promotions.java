@@ -72,13 +72,18 @@ final class Promotions {
                 job != null
                         && (job.isMarkedForDeletion() || !String.valueOf(wanted).equals(kind(job)));
         if (job != null && outdated) {
-            if (wanted == null && !primary && abort == null && needsAbort(job)) {
+            if (wanted != Promotion.Switch && !primary && abort == null && needsAbort(job)) {
                 client.resource(Standbys.abort(cluster, job)).create();
             }
             delete(job);
         }
+        // A forced promotion may fail and be withdrawn, and then the switch before it is undone.
+        boolean inReserve =
+                wanted == Promotion.AcceptDataLoss && abort != null && isSuspended(abort);
         if (abort != null
-                && (wanted != null || primary || JobState.of(abort) == JobState.COMPLETE)) {
+                && ((wanted != null && !inReserve)
+                        || primary
+                        || JobState.of(abort) == JobState.COMPLETE)) {
             delete(abort);
         }
         if (wanted == null) {
@@ -99,7 +104,7 @@ final class Promotions {
         if (handled != null) {
             return new Progress(wanted, stale());
         }
-        if (job != null || abort != null || report.isEmpty()) {
+        if (job != null || (abort != null && !inReserve) || report.isEmpty()) {
             return new Progress(
                     null,
                     Finding.unknown(
@@ -196,11 +201,15 @@ final class Promotions {
                                     + " Otherwise delete job %s")
                             .formatted(troubles.lastWords(abort), name));
         }
-        if (switchEnded && Boolean.TRUE.equals(abort.getSpec().getSuspend())) {
+        if (switchEnded && isSuspended(abort)) {
             client.resource(abort)
                     .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"suspend\":false}}");
         }
         return Finding.unknown(CONDITION, "Aborting", "job %s undoes the switch".formatted(name));
+    }
+
+    private static boolean isSuspended(Job job) {
+        return Boolean.TRUE.equals(job.getSpec().getSuspend());
     }
 
     /** An unfinished switch may have blocked the writes of the primary. */

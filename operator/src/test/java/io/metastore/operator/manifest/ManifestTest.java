@@ -251,8 +251,8 @@ final class ManifestTest {
         var pod = Standbys.promotion(cluster, IMAGES, ENTRIES).getSpec().getTemplate().getSpec();
         assertThat(pod.getContainers().get(0).getArgs())
                 .startsWith("standby", "promote")
-                .contains("--accept-data-loss")
-                .noneMatch(flag -> flag.matches("--(from|allow).*"));
+                .contains("--accept-data-loss", "--from=" + cluster.getSpec().standby().from())
+                .noneMatch(flag -> flag.matches("--(from-|allow).*"));
         assertThat(pod.getVolumes())
                 .extracting(volume -> volume.getName())
                 .containsExactly("tmp", "tls");

@@ -267,6 +267,14 @@ final class PlannerTest {
     }
 
     @Test
+    void so_does_a_learner() {
+        Scene scene = Scene.settled(3).learner(2, false).volumeOf(2, OptionalLong.of(7));
+
+        assertThat(scene.down(2).next()).isInstanceOf(Decision.Wait.class);
+        step(scene.crashing(2), Step.DeleteVolume.class);
+    }
+
+    @Test
     void no_member_comes_or_goes_while_the_data_differs() {
         for (Scene scene :
                 List.of(

@@ -51,6 +51,16 @@ final class PodSettingsTest extends ReconcilerFixture {
     }
 
     @Test
+    void the_token_of_a_standby_is_no_reason_for_a_restart() {
+        change("quota: 1Mi, standby: {from: 'https://first:2379'}");
+
+        assertThat(all())
+                .map(PodSettings::overrides)
+                .allMatch(values -> values.containsKey("quota-backend-bytes"));
+        assertThat(uids()).isEqualTo(before);
+    }
+
+    @Test
     void any_other_difference_restarts_the_pods() {
         change("quota: 1Mi, options: {snapshot-count: '5'}");
         assertThat(uids()).doesNotContainAnyElementsOf(before);

@@ -139,7 +139,18 @@ final class StandbyTest extends ReconcilerFixture {
         promote("Switch");
         endJob("Failed");
         promote("AcceptDataLoss");
-        assertThat(command()).startsWith("standby", "promote");
+        assertThat(jobs())
+                .map(
+                        job ->
+                                job.getMetadata().getName().replaceAll(".*-", "")
+                                        + " "
+                                        + Boolean.TRUE.equals(job.getSpec().getSuspend()))
+                .containsExactlyInAnyOrder("promote false", "abort true");
+
+        promote("null");
+        twice();
+        assertThat(command()).contains("--abort");
+        assertThat(jobs().get(0).getSpec().getSuspend()).isFalse();
     }
 
     @Test
