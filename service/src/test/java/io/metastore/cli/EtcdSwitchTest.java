@@ -73,6 +73,20 @@ final class EtcdSwitchTest {
     }
 
     @Test
+    void a_load_balancer_that_refuses_does_not_prove_that_its_member_has_stopped()
+            throws Exception {
+        etcd.serveAs(1);
+        BackgroundRun change =
+                start("switch", 3, "--yes", "--skip-hash-check", "--stop-timeout=1s");
+        change.await("waits", () -> change.run.out().contains("Stop all members of etcd now"));
+
+        List.of(3, 2, 1).forEach(etcd::stop);
+
+        assertThat(change.exitCode()).isNotZero();
+        assertThat(target.mode()).as(change.run.err()).isEqualTo(Mode.STANDBY);
+    }
+
+    @Test
     void the_target_is_promoted_when_all_members_refuse_connections() throws Exception {
         BackgroundRun change = sealed("1m");
         etcd.stopAll();

@@ -61,15 +61,20 @@ final class FakeEtcd implements AutoCloseable {
     FakeEtcd(StandbySite data) throws IOException {
         this.data = data;
         for (int id = 1; id <= 3; id++) {
-            Server server =
-                    NettyServerBuilder.forAddress(
-                                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-                            .fallbackHandlerRegistry(new Methods(id))
-                            .build()
-                            .start();
-            servers.add(server);
-            urls.add("http://127.0.0.1:" + server.getPort());
+            serveAs(id);
         }
+    }
+
+    /** Opens a port that responds as a member. Only the first three are advertised. */
+    void serveAs(long id) throws IOException {
+        Server server =
+                NettyServerBuilder.forAddress(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                        .fallbackHandlerRegistry(new Methods(id))
+                        .build()
+                        .start();
+        servers.add(server);
+        urls.add("http://127.0.0.1:" + server.getPort());
     }
 
     void stop(int member) {
@@ -81,7 +86,9 @@ final class FakeEtcd implements AutoCloseable {
     }
 
     void stopAll() {
-        List.of(0, 1, 2).forEach(this::stop);
+        for (int port = 0; port < servers.size(); port++) {
+            stop(port);
+        }
     }
 
     @Override
@@ -163,7 +170,7 @@ final class FakeEtcd implements AutoCloseable {
 
     private MemberListResponse members() {
         var response = MemberListResponse.newBuilder();
-        for (int i = 0; i < urls.size(); i++) {
+        for (int i = 0; i < 3; i++) {
             response.addMembers(Member.newBuilder().setID(i + 1L).addClientURLs(urls.get(i)));
         }
         return response.build();

@@ -232,6 +232,24 @@ final class StandbyTest {
     }
 
     @Test
+    void promote_asks_at_another_address_of_the_primary_too() throws Exception {
+        try (var elsewhere = new StandbySite(b.status().getClusterId())) {
+            a.change(Action.YIELD, elsewhere);
+        }
+
+        int code =
+                tool.run(
+                        "standby",
+                        "promote",
+                        "--accept-data-loss",
+                        "--endpoints=" + a.url,
+                        "--from=" + b.url);
+
+        assertThat(code).isOne();
+        assertThat(tool.err()).contains(b.url + " still responds");
+    }
+
+    @Test
     void a_forced_promotion_must_be_asked_for_and_lost_shows_its_price() throws Exception {
         a.put("both", "1");
         a.put("deleted", "1");

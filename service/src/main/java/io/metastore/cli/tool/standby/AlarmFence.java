@@ -83,10 +83,8 @@ final class AlarmFence implements Fence {
                 voters.add(member.getID());
             }
             for (String url : member.getClientURLsList()) {
-                if (!reached.contains(member.getID())
-                        && url.startsWith("http")
-                        && reach(Endpoint.parse(url), reached)) {
-                    members.add(Endpoint.parse(url));
+                if (url.startsWith("http")) {
+                    watch(Endpoint.parse(url), member.getID(), reached);
                 }
             }
         }
@@ -107,13 +105,21 @@ final class AlarmFence implements Fence {
                                         .formatted(String.join(", ", unseen))));
     }
 
-    private boolean reach(Endpoint endpoint, Set<Long> reached) {
-        Probe probe = probe(endpoint);
-        if (!probe.hasStatus() || !reached.add(probe.header().getMemberId())) {
-            return false;
+    /** Also for a member that was reached: a load balancer refuses as soon as the alarm is on. */
+    private void watch(Endpoint advertised, long memberId, Set<Long> reached) {
+        if (!members.contains(advertised) && reach(advertised, reached) == memberId) {
+            members.add(advertised);
         }
-        ids.put(endpoint, probe.header().getMemberId());
-        return true;
+    }
+
+    /** The member at an address; 0 if none responds. */
+    private long reach(Endpoint endpoint, Set<Long> reached) {
+        Probe probe = probe(endpoint);
+        if (probe.hasStatus()) {
+            reached.add(probe.header().getMemberId());
+            ids.put(endpoint, probe.header().getMemberId());
+        }
+        return probe.header().getMemberId();
     }
 
     private Probe probe(Endpoint endpoint) {
@@ -247,6 +253,7 @@ final class AlarmFence implements Fence {
                         .filter(this::isStopped)
                         .map(probe -> ids.getOrDefault(probe.endpoint(), 0L))
                         .filter(voters::contains)
+                        .distinct()
                         .count();
         return gone > 0 && 2 * gone >= voters.size();
     }

@@ -14,8 +14,11 @@ import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.log.ControlCharacters;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -108,6 +111,14 @@ public final class StandbyCommands {
                 description = "Promote although the primary still responds, as in a drill.")
         private boolean twoPrimaries;
 
+        @Option(
+                names = "--from",
+                split = ",",
+                paramLabel = "ENDPOINT",
+                description =
+                        "More addresses at which the primary must not respond, beside those that the standby knows.")
+        private List<String> from = new ArrayList<>();
+
         Promote(ToolContext context) {
             this.context = context;
         }
@@ -166,7 +177,9 @@ public final class StandbyCommands {
 
         /** No data arrives from a running primary either, if no follower runs. */
         private void requireNoPrimary(StandbyState state) {
-            for (String url : state.getPrimary().split(",", -1)) {
+            Set<String> urls = new LinkedHashSet<>(from);
+            urls.addAll(List.of(state.getPrimary().split(",", -1)));
+            for (String url : urls) {
                 ConnectionOptions there = optionsFor(Endpoint.parse(url));
                 Probe probe =
                         Probe.of(there, there.endpoints().get(0), state.getPrimaryClusterId());
