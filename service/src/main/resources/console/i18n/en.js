@@ -221,6 +221,7 @@ export default {
   'top.idleHint': 'A longer interval finds clients that come rarely.',
   'top.total': 'Each second: {requests} requests, {writes} of them writes, {events} watch events, {bytes}.',
   'top.approximate': 'There are very many names, so small figures may be too low.',
+  'top.spaceApproximate': 'There are very many names, or a compaction ran meanwhile, so figures may be too low.',
   'top.clients': 'Clients',
   'top.keys': 'Keys',
   'top.prefixes': 'Prefixes',

@@ -213,6 +213,7 @@ export default {
   'top.idleHint': '使用更长的间隔可以发现不常访问的客户端。',
   'top.total': '每秒：{requests} 个请求（其中 {writes} 个写入）、{events} 个监视事件、{bytes}。',
   'top.approximate': '名称过多，较小的数值可能偏低。',
+  'top.spaceApproximate': '名称过多，或期间执行了压缩，数值可能偏低。',
   'top.clients': '客户端',
   'top.keys': '键',
   'top.prefixes': '前缀',

@@ -10,6 +10,7 @@ import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.IndexKey;
 import io.metastore.mvcc.row.KeyMetadata;
+import io.metastore.mvcc.row.MetaRows;
 import io.metastore.mvcc.row.Records;
 import io.metastore.mvcc.row.Revision;
 import java.nio.ByteBuffer;
@@ -36,6 +37,7 @@ public final class VersionScan {
     private long revision;
     private long readBytes;
     private boolean finished;
+    private boolean overtaken;
 
     public VersionScan(ByteString prefix) {
         this.prefix = prefix;
@@ -43,6 +45,11 @@ public final class VersionScan {
 
     public boolean isFinished() {
         return finished;
+    }
+
+    /** Whether a compaction may have removed versions that were live at the revision. */
+    public boolean isOvertaken() {
+        return overtaken;
     }
 
     /** 0 before the first step. */
@@ -60,6 +67,7 @@ public final class VersionScan {
             revision = txn.revision();
         }
         View view = txn.view();
+        overtaken |= MetaRows.compact(view) > revision;
         byte[] to = HistoryKey.startOf(new Revision(revision + 1, 0));
         long bytesEnd = readBytes + STEP_BYTES_MAX;
         try (Cursor rows = view.scan(Keyspace.HISTORY, from, to, Direction.FORWARD)) {

@@ -72,6 +72,6 @@ function Prefixes({result: {complete, approximate, total, prefixes}, above}) {
   return html`
     <p class="top-total">${sentences(
       t('top.spaceTotal', {live: bytes(total.liveBytes), history: bytes(total.historyBytes)}),
-      approximate && t('top.approximate'))}</p>
+      approximate && t('top.spaceApproximate'))}</p>
     <div class="shares"><${Table} label=${t('top.prefixes')} rows=${prefixes} columns=${columns} /></div>`;
 }

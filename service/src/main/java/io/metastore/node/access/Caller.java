@@ -205,6 +205,18 @@ public final class Caller implements Executor {
         return result;
     }
 
+    /** Counts a read that fails while it waits to begin, and so never comes to {@link #reading}. */
+    public <T> CompletionStage<T> waiting(Message request, CompletionStage<T> wait) {
+        return isMeasured()
+                ? wait.whenComplete(
+                        (ready, failure) -> {
+                            if (failure != null) {
+                                count(Activity.ofRequest(request, false));
+                            }
+                        })
+                : wait;
+    }
+
     /** Whether it is worth calling {@link #count}. */
     public boolean isMeasured() {
         return origin.isKnown() && rules.traffic().isMeasured();

@@ -142,6 +142,6 @@ public final class KvService {
         caller.admitRead(request);
         return serializable
                 ? CompletableFuture.completedFuture(null)
-                : reads.linearizable(caller.executor(), caller.trace());
+                : caller.waiting(request, reads.linearizable(caller.executor(), caller.trace()));
     }
 }

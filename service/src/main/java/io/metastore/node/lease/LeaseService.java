@@ -102,7 +102,7 @@ public final class LeaseService {
                 request.getKeys()
                         ? check -> check.readLease(request.getID())
                         : PermissionCheck::signedIn;
-        return reads.linearizable(caller.executor(), caller.trace())
+        return caller.waiting(request, reads.linearizable(caller.executor(), caller.trace()))
                 .thenCompose(
                         point ->
                                 caller.reading(
@@ -113,7 +113,7 @@ public final class LeaseService {
 
     /** Every lease, soonest expiry first. The caller must be able to read the keys of all. */
     public CompletionStage<LeaseLeasesResponse> leases(LeaseLeasesRequest request, Caller caller) {
-        return reads.linearizable(caller.executor(), caller.trace())
+        return caller.waiting(request, reads.linearizable(caller.executor(), caller.trace()))
                 .thenComposeAsync(
                         point ->
                                 caller.reading(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.EtcdError;
+import io.metastore.api.admin.TopRequest;
 import io.metastore.api.etcdserverpb.AuthEnableRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.auth.AuthStore;
@@ -72,6 +73,23 @@ class CallerTest {
 
     private static CompletionStage<String> done() {
         return CompletableFuture.completedFuture("done");
+    }
+
+    @Test
+    void a_read_that_waits_in_vain_counts_as_traffic() {
+        var rules = new Caller.Rules(users::state, (lease, from) -> null, executor -> catchUp());
+        var caller =
+                new Caller(alice.principal(), alice.origin(), Runnable::run, rules, AuditTrail.OFF);
+        var measurement = rules.traffic().begin(TopRequest.getDefaultInstance()).orElseThrow();
+
+        assertThat(caller.waiting(REQUEST, done())).isCompleted();
+        assertThat(
+                        caller.waiting(
+                                REQUEST,
+                                CompletableFuture.failedFuture(new IllegalStateException())))
+                .isCompletedExceptionally();
+
+        assertThat(measurement.result(1).getTotal().getRequests()).isEqualTo(1);
     }
 
     @Test

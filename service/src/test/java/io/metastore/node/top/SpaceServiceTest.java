@@ -144,6 +144,21 @@ final class SpaceServiceTest {
     }
 
     @Test
+    void a_scan_that_a_compaction_overtakes_says_so() {
+        fill(1_500);
+        workNanos = 3_000_000_000L;
+        assertThat(round("").getApproximate()).isFalse();
+
+        put("/k/1499", "newer");
+        try (WriteBatch batch = member.engine.begin()) {
+            member.store.compact(batch, member.store.revision());
+            batch.commit();
+        }
+
+        assertThat(round("").getApproximate()).isTrue();
+    }
+
+    @Test
     void scans_are_limited_and_one_that_nobody_continues_is_dropped() {
         fill(1_500);
         workNanos = 3_000_000_000L;

@@ -15,11 +15,14 @@ import java.util.Map;
 
 /** The prefixes that take the most space. Its JSON has the fields of the HTTP interface. */
 record SpaceAnswer(SpaceResponse message) implements Answer {
+    private static final String APPROXIMATE =
+            "There were many names, or a compaction ran meanwhile, so figures may be too low.";
+
     @Override
     public void simple(Lines lines) {
         table().forEach(row -> lines.line(Cells.line(row)));
         if (message.getApproximate()) {
-            lines.line(Cells.APPROXIMATE);
+            lines.line(APPROXIMATE);
         }
     }
 
@@ -36,7 +39,7 @@ record SpaceAnswer(SpaceResponse message) implements Answer {
 
     @Override
     public String tableText() {
-        return TextTable.of(table(), false) + (message.getApproximate() ? Cells.APPROXIMATE : "");
+        return TextTable.of(table(), false) + (message.getApproximate() ? APPROXIMATE : "");
     }
 
     private static List<String> row(Space space, String name) {
