@@ -10,6 +10,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.metastore.api.EtcdError;
 import io.metastore.api.OwnHeaders;
+import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.KVGrpc;
@@ -63,9 +64,10 @@ public final class CallRules implements ServerInterceptor {
                     KVGrpc.getRangeStreamMethod().getFullMethodName(),
                     MaintenanceGrpc.getSnapshotMethod().getFullMethodName());
 
-    /** Writes of one client can be so many or so large that others would wait for them. */
-    private static final Set<String> WRITES =
+    /** These calls of one client can be so many or so large that others would wait for them. */
+    private static final Set<String> TAKING_TURNS =
             Set.of(
+                    AdminGrpc.getSearchMethod().getFullMethodName(),
                     KVGrpc.getPutMethod().getFullMethodName(),
                     KVGrpc.getDeleteRangeMethod().getFullMethodName(),
                     KVGrpc.getTxnMethod().getFullMethodName(),
@@ -129,15 +131,15 @@ public final class CallRules implements ServerInterceptor {
     }
 
     /**
-     * While authentication is off, calls with one request need no context, apart from those for
-     * whose clients the log has a queue. A streaming call may still be open when that changes.
+     * While authentication is off, calls with one request need no context, apart from those in
+     * which clients take turns. A streaming call may still be open when that changes.
      */
     private <Q, A> ServerCall.Listener<Q> start(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
         if (method.getType().clientSendsOneMessage()
                 && !headers.containsKey(OwnHeaders.ACCEPT_STANDBY)
-                && !WRITES.contains(method.getFullMethodName())
+                && !TAKING_TURNS.contains(method.getFullMethodName())
                 && !credentialsCount.getAsBoolean()) {
             return next.startCall(call, headers);
         }
