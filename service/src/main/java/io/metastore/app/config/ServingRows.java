@@ -15,7 +15,7 @@ final class ServingRows {
             listen-peer-urls|urls|http://localhost:2380|EFFECTIVE|URLs to accept other members on. The host must be an IP address or localhost.
             heartbeat-interval|int 1 50000|100|EFFECTIVE|Milliseconds between heartbeats of the leader.
             election-timeout|int 1|1000|EFFECTIVE|Milliseconds without a leader before a member starts an election: at least 5 heartbeat intervals, at most 50000.
-            snapshot-count|int 1|10000|EFFECTIVE|Number of Raft log entries after which the member takes a snapshot and truncates the log. With --storage memory, a large store waits for a longer log.
+            snapshot-count|int 1|10000|EFFECTIVE|Number of Raft log entries after which the member takes a snapshot and truncates the log. A store of more than 32 MiB waits for a longer log: with --storage rocksdb, for five times as many entries.
             snapshot-catchup-entries|int 0 2147483647|5000|ACCEPTED|The log always keeps all entries since the previous snapshot.
             config-file|path||EFFECTIVE|YAML file with etcd's keys. When it is given, the server ignores its other flags and variables.
             # CLUSTER
@@ -78,7 +78,7 @@ final class ServingRows {
             # HISTORY
             watch-progress-notify-interval|duration|10m|EFFECTIVE|Time between progress notifications of an idle watcher.
             compaction-batch-limit|int 1 2147483647|1000|EFFECTIVE|Maximum number of revisions that one compaction step removes.
-            compaction-sleep-interval|duration|10ms|EFFECTIVE|Pause between compaction steps.
+            compaction-sleep-interval|duration|10ms|EFFECTIVE|Pause between compaction steps. Beside writes, a compaction that nobody waits for slows down to twice their rate, or to 2000 versions per second, for up to 150 s.
             auto-compaction-mode|choice periodic/revision|periodic|RELOADABLE|Whether auto-compaction-retention is a time (periodic) or a number of revisions (revision).
             auto-compaction-retention|text|0|RELOADABLE|History that automatic compaction keeps: in periodic mode a duration such as 10m or a number of hours, in revision mode a number of revisions. 0 turns it off.
             corrupt-check-time|duration|0s|EFFECTIVE|Time between comparisons of the members' full data; 0 turns them off.

@@ -104,6 +104,18 @@ final class DatabaseMaintenance {
         database.rocks().cancelAllBackgroundWork(false);
     }
 
+    static boolean isMerging(Database database) {
+        try {
+            return database.rocks().getLongProperty("rocksdb.num-running-compactions") > 0;
+        } catch (RocksDBException e) {
+            throw database.failed("read", e);
+        }
+    }
+
+    static long bufferedBytes(Database database) {
+        return sum(database, List.of(BUFFER_BYTES));
+    }
+
     static long sizeBytes(Database database) {
         return sum(database, List.of(FILE_BYTES, BUFFER_BYTES));
     }
@@ -120,7 +132,7 @@ final class DatabaseMaintenance {
             use = new FileUse(fileBytes, Math.min(fileBytes, live));
             database.fileUse = use;
         }
-        return use.liveBytes() + sum(database, List.of(BUFFER_BYTES));
+        return use.liveBytes() + bufferedBytes(database);
     }
 
     /** A deletion is an entry itself, takes next to no space, and removes another one. */

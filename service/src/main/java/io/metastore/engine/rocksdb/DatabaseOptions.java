@@ -3,6 +3,7 @@ package io.metastore.engine.rocksdb;
 import java.util.Properties;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
+import org.rocksdb.RateLimiter;
 
 /** The options of the database. ADR 0008 has the reasons and the measurements. */
 final class DatabaseOptions implements AutoCloseable {
@@ -11,16 +12,23 @@ final class DatabaseOptions implements AutoCloseable {
     private static final long INFO_FILES_MAX = 4;
     private static final long INFO_FILE_BYTES_MAX = 4L * 1024 * 1024;
 
+    private final RateLimiter limiter =
+            new RateLimiter(WritePace.FULL_BYTES_PER_SECOND, WritePace.REFILL_MICROS);
     private final DBOptions database;
     private final FamilyOptions families;
 
     DatabaseOptions(MemoryBudget budget) {
-        this.database = database(budget);
+        this.database = database(budget).setRateLimiter(limiter);
         this.families = new FamilyOptions(budget);
     }
 
     DBOptions database() {
         return database;
+    }
+
+    /** Limits what flushes and merges write. */
+    void setBytesPerSecond(long bytes) {
+        limiter.setBytesPerSecond(bytes);
     }
 
     FamilyOptions families() {
@@ -52,5 +60,6 @@ final class DatabaseOptions implements AutoCloseable {
     public void close() {
         families.close();
         database.close();
+        limiter.close();
     }
 }

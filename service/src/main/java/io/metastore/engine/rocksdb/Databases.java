@@ -6,6 +6,8 @@ import io.metastore.engine.RowMetadata;
 import io.metastore.engine.SnapshotSource;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Opens and creates the databases of an engine. They share their options and memory, which are
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 final class Databases {
     private final MemoryBudget budget;
     private final DatabaseOptions options;
+    private final WritePace pace;
     private final RowMetadata metadata;
     private final Generations generations;
     private final ReferenceCount open = new ReferenceCount(this::release);
@@ -25,6 +28,13 @@ final class Databases {
     Databases(Path directory, long memoryBytes, RowMetadata metadata) {
         this.budget = new MemoryBudget(memoryBytes);
         this.options = new DatabaseOptions(budget);
+        this.pace =
+                new WritePace(
+                        options::setBytesPerSecond,
+                        FamilyOptions.smallBufferBytes(budget),
+                        System::nanoTime,
+                        CompletableFuture.delayedExecutor(
+                                WritePace.MERGE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run));
         this.metadata = metadata;
         this.generations = new Generations(directory);
     }
@@ -40,6 +50,7 @@ final class Databases {
      * the state remains as it was.
      */
     Database restore(SnapshotSource source) {
+        pace.hurry();
         Path directory = generations.startBuilding();
         try {
             if (source instanceof Checkpoint checkpoint) {
@@ -56,7 +67,27 @@ final class Databases {
 
     /** Writes the state of a database to another directory. */
     void writeCheckpoint(Database database, Path directory) {
-        CheckpointFiles.write(database, directory, options);
+        paced(
+                database,
+                WritePace.SNAPSHOT_MILLIS_MAX,
+                () -> CheckpointFiles.write(database, directory, options));
+    }
+
+    /** Flushes a database that may be serving requests. */
+    void flush(Database database) {
+        paced(database, WritePace.AWAITED_MILLIS_MAX, () -> DatabaseMaintenance.flush(database));
+    }
+
+    private void paced(Database database, long millisMax, Runnable flush) {
+        pace.run(
+                DatabaseMaintenance.bufferedBytes(database),
+                DatabaseMaintenance.isMerging(database),
+                millisMax,
+                flush);
+    }
+
+    WritePace pace() {
+        return pace;
     }
 
     /** Memory for blocks, indexes, filters and write buffers of all databases. */
@@ -126,6 +157,7 @@ final class Databases {
     }
 
     private void release() {
+        pace.turnOff();
         options.close();
         budget.close();
     }

@@ -86,8 +86,8 @@ final class FamilyOptions implements AutoCloseable {
     private final ColumnFamilyOptions others;
 
     FamilyOptions(MemoryBudget budget) {
-        long large = budget.writeBytes() / WRITE_BUFFERS_MAX;
-        long small = large / 2;
+        long small = smallBufferBytes(budget);
+        long large = 2 * small;
         this.latest =
                 changedByChance(family(filtered(table(budget, LATEST_BLOCK_BYTES), budget), large));
         this.metadata =
@@ -103,6 +103,10 @@ final class FamilyOptions implements AutoCloseable {
                 changedByChance(
                         family(table(budget, BLOCK_BYTES), small, List.of(runsOfDeletions)));
         this.others = family(filtered(table(budget, BLOCK_BYTES), budget), small);
+    }
+
+    static long smallBufferBytes(MemoryBudget budget) {
+        return budget.writeBytes() / WRITE_BUFFERS_MAX / 2;
     }
 
     ColumnFamilyOptions of(Keyspace keyspace) {

@@ -66,7 +66,9 @@ public final class RocksDbEngine implements Engine {
     /** Like {@link #open}, for a command that sorts rows. Less memory would mean more merges. */
     public static RocksDbEngine openTemporary(Path directory, RowMetadata metadata) {
         long bytes = Math.min(FamilyOptions.WHOLE_INDEX_BUDGET_BYTES_MIN, MemoryBudget.resolve(0));
-        return open(directory, bytes, metadata);
+        RocksDbEngine engine = open(directory, bytes, metadata);
+        engine.databases.pace().turnOff();
+        return engine;
     }
 
     private void use(Database database) {
@@ -152,7 +154,8 @@ public final class RocksDbEngine implements Engine {
     }
 
     /** Called by the batch after its write. */
-    void committed(Database database, CommitMetadata rows) {
+    void committed(Database database, CommitMetadata rows, long bytes) {
+        databases.pace().committed(bytes);
         commitMetadata = rows;
         database.publish(rows.latestRows());
     }
@@ -208,7 +211,7 @@ public final class RocksDbEngine implements Engine {
     public void flush() {
         Database database = enter();
         try {
-            DatabaseMaintenance.flush(database);
+            databases.flush(database);
             DatabaseMaintenance.releaseHistory(database);
         } finally {
             database.leave();
@@ -249,6 +252,7 @@ public final class RocksDbEngine implements Engine {
     public void defragment() {
         Database database = enter();
         try {
+            databases.pace().hurry();
             DatabaseMaintenance.compact(database);
         } finally {
             database.leave();
@@ -277,6 +281,7 @@ public final class RocksDbEngine implements Engine {
             }
             current = null;
             try {
+                databases.pace().hurry();
                 DatabaseMaintenance.flush(database);
             } finally {
                 DatabaseMaintenance.stop(database);

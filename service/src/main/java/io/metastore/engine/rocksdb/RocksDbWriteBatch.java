@@ -199,7 +199,7 @@ final class RocksDbWriteBatch implements WriteBatch {
             throw database.failed("write", e);
         }
         meta.commit();
-        engine.committed(database, commitMetadata);
+        engine.committed(database, commitMetadata, writes.getDataSize());
     }
 
     @Override

@@ -16,23 +16,34 @@ import java.util.function.Consumer;
  * hold the engine for too long is done in pieces, with shorter pauses.
  */
 final class CompactionRunner {
-    /** Removing this many versions takes less than a millisecond. */
+    /** A write waits for at most this many deletions. */
     static final int PIECE_ROWS_MAX = 100;
 
-    /** Leaves most of a core to requests, and still removes more than 10,000 versions a second. */
+    /** Leaves most of a core to requests. */
     static final long PIECE_PAUSE_MILLIS = 4;
 
     /** While a client or the next compaction waits. */
     static final long HURRIED_PAUSE_MILLIS = 1;
 
+    /** Beside writes, pauses grow up to this, as long as removing is twice as fast as writing. */
+    static final long YIELDING_PAUSE_MILLIS_MAX = 50;
+
+    /** The sum of such pauses in a compaction: half of the time between those of Kubernetes. */
+    static final long YIELDED_MILLIS_MAX = 150_000;
+
     private record Waiter(long revision, CompletableFuture<Void> answer) {}
 
+    private final MvccStore store;
     private final Compactor compactor;
     private final TaskScheduler thread;
     private final long pauseMillis;
     private final Consumer<Throwable> failed;
     private final int piecesPerStep;
+    private final int rowsPerPiece;
     private long pieces;
+    private long lastPauseMillis;
+    private long revisionBeforePause;
+    private long yieldedMillis;
 
     private final Object lock = new Object();
     private final PriorityQueue<Waiter> waiters =
@@ -50,8 +61,10 @@ final class CompactionRunner {
             CompactionSettings settings,
             TaskScheduler thread,
             Consumer<Throwable> failed) {
+        this.store = store;
         this.piecesPerStep = (settings.rowsPerStep() - 1) / PIECE_ROWS_MAX + 1;
-        this.compactor = new Compactor(store, settings.rowsPerStep() / piecesPerStep);
+        this.rowsPerPiece = settings.rowsPerStep() / piecesPerStep;
+        this.compactor = new Compactor(store, rowsPerPiece);
         this.thread = thread;
         this.pauseMillis = settings.pauseMillis();
         this.failed = failed;
@@ -94,8 +107,10 @@ final class CompactionRunner {
     private void step() {
         long removedBefore = compactor.removedVersions();
         boolean more;
+        long revision;
         try {
             more = compactor.step();
+            revision = store.revision();
         } catch (CancellationException e) {
             // The node is closing. The next start continues.
             return;
@@ -105,10 +120,14 @@ final class CompactionRunner {
         }
         answerWaiters();
         if (more) {
-            thread.after(nextPauseMillis(compactor.removedVersions() > removedBefore), this::step);
+            long written = pieces == 0 ? 0 : revision - revisionBeforePause;
+            revisionBeforePause = revision;
+            lastPauseMillis = nextPauseMillis(compactor.removedVersions() > removedBefore, written);
+            thread.after(lastPauseMillis, this::step);
             return;
         }
         pieces = 0;
+        yieldedMillis = 0;
         synchronized (lock) {
             running = again;
             again = false;
@@ -119,17 +138,27 @@ final class CompactionRunner {
         thread.execute(this::step);
     }
 
-    private long nextPauseMillis(boolean removed) {
-        if (++pieces % piecesPerStep == 0) {
-            return pauseMillis;
-        }
+    /**
+     * @param written revisions since the piece before
+     */
+    private long nextPauseMillis(boolean removed, long written) {
+        boolean endsStep = ++pieces % piecesPerStep == 0;
         if (!removed) {
-            return 0;
+            return endsStep ? pauseMillis : 0;
         }
+        boolean hurried;
         synchronized (lock) {
-            boolean hurried = again || !waiters.isEmpty();
-            return Math.min(pauseMillis, hurried ? HURRIED_PAUSE_MILLIS : PIECE_PAUSE_MILLIS);
+            hurried = again || !waiters.isEmpty();
         }
+        long betweenPieces = hurried ? HURRIED_PAUSE_MILLIS : PIECE_PAUSE_MILLIS;
+        long least = endsStep ? pauseMillis : Math.min(pauseMillis, betweenPieces);
+        if (hurried || written <= 0 || yieldedMillis >= YIELDED_MILLIS_MAX) {
+            return least;
+        }
+        long yielding =
+                Math.min(YIELDING_PAUSE_MILLIS_MAX, lastPauseMillis * rowsPerPiece / (2 * written));
+        yieldedMillis += yielding;
+        return Math.max(least, yielding);
     }
 
     private void answerWaiters() {

@@ -24,10 +24,14 @@ final class SnapshotPolicy {
     /** However small an entry is, its replay takes about as long as that of so many bytes. */
     static final long ENTRY_REPLAY_BYTES = 1024;
 
+    /** RocksDB waits for so many times the entries, because each snapshot causes merges. */
+    static final int LARGE_DATABASE_FACTOR = 5;
+
     private final long entriesMin;
     private final boolean wholeState;
     private long entries;
     private long bytes;
+    private boolean large;
 
     /**
      * @param wholeState whether each snapshot contains the whole state
@@ -46,8 +50,14 @@ final class SnapshotPolicy {
      * @param stateBytes is not asked after every entry, because that takes time on RocksDB
      */
     boolean isDue(LongSupplier stateBytes) {
-        return (entries >= entriesMin || bytes >= LOG_BYTES_MAX)
-                && (!wholeState || isWorthWriting(stateBytes.getAsLong()));
+        if (entries < entriesMin && bytes < LOG_BYTES_MAX) {
+            return false;
+        }
+        if (wholeState) {
+            return isWorthWriting(stateBytes.getAsLong());
+        }
+        large = large || stateBytes.getAsLong() > SMALL_STATE_BYTES;
+        return !large || entries / LARGE_DATABASE_FACTOR >= entriesMin || bytes >= LOG_BYTES_MAX;
     }
 
     private boolean isWorthWriting(long stateBytes) {
@@ -60,5 +70,6 @@ final class SnapshotPolicy {
     void taken() {
         entries = 0;
         bytes = 0;
+        large = false;
     }
 }

@@ -67,6 +67,33 @@ final class CompactionRunnerTest {
     }
 
     @Test
+    void beside_writes_pieces_come_seldom_but_remove_twice_what_is_written() {
+        int piece = CompactionRunner.PIECE_ROWS_MAX;
+        long longest = CompactionRunner.YIELDING_PAUSE_MILLIS_MAX;
+        var large =
+                new CompactionRunner(
+                        member.store,
+                        new CompactionSettings(10 * piece, PAUSE_MILLIS, null),
+                        executor.scheduler(),
+                        failures::add);
+        putVersions(6 * piece);
+        compact(6 * piece + 1);
+        large.wake();
+        executor.runDue();
+
+        putVersions(1);
+        executor.passMillis(CompactionRunner.PIECE_PAUSE_MILLIS + longest - 1);
+        assertThat(large.removedVersions()).as("few writes").isEqualTo(2 * piece - 1);
+
+        putVersions(piece);
+        executor.passMillis(longest / 2);
+        assertThat(large.removedVersions()).as("many writes").isEqualTo(3 * piece - 1);
+
+        executor.passMillis(1 + CompactionRunner.PIECE_PAUSE_MILLIS);
+        assertThat(large.removedVersions()).as("no writes").isEqualTo(5 * piece - 1);
+    }
+
+    @Test
     void pieces_that_remove_nothing_follow_each_other_at_once() {
         int rows = 2 * CompactionRunner.PIECE_ROWS_MAX;
         var large =

@@ -87,6 +87,20 @@ final class SnapshotPolicyTest {
 
         cheap.applied(1);
 
+        assertThat(cheap.isDue(() -> SnapshotPolicy.SMALL_STATE_BYTES)).isTrue();
+    }
+
+    @Test
+    void a_large_database_waits_for_more_entries_but_not_for_more_bytes() {
+        SnapshotPolicy cheap = new SnapshotPolicy(1, false);
+        for (int entry = 0; entry < SnapshotPolicy.LARGE_DATABASE_FACTOR; entry++) {
+            assertThat(cheap.isDue(() -> Long.MAX_VALUE)).isFalse();
+            cheap.applied(1);
+        }
+        assertThat(cheap.isDue(() -> Long.MAX_VALUE)).isTrue();
+
+        cheap.taken();
+        cheap.applied((int) SnapshotPolicy.LOG_BYTES_MAX);
         assertThat(cheap.isDue(() -> Long.MAX_VALUE)).isTrue();
     }
 }

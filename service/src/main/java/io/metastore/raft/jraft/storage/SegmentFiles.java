@@ -19,8 +19,8 @@ import org.jboss.logging.Logger;
  * is cheaper when the file system need not record new blocks or a new size. One thread.
  */
 final class SegmentFiles implements AutoCloseable {
-    /** Enough for the 128 MiB that a snapshot usually discards. */
-    static final int SPARES_MAX = 10;
+    /** Enough for the 384 MiB that a snapshot of the memory engine can discard. */
+    static final int SPARES_MAX = 26;
 
     private static final Logger LOG = Logger.getLogger(SegmentFiles.class);
 
