@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
+import io.metastore.query.ByteSearch;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

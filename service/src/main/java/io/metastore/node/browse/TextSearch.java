@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadTxn;
+import io.metastore.query.ByteSearch;
 import io.metastore.query.Query;
 import java.util.ArrayList;
 import java.util.List;

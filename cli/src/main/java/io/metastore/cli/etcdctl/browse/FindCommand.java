@@ -1,6 +1,5 @@
 package io.metastore.cli.etcdctl.browse;
 
-import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
@@ -18,6 +17,7 @@ import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
+import io.metastore.query.ByteSearch;
 import io.metastore.query.Query;
 import io.metastore.query.QueryException;
 import java.util.List;
@@ -176,9 +176,12 @@ public final class FindCommand {
         KeyRange range = KeyRange.prefix(request.getPrefix());
         KeyPages keys = new KeyPages(call.client(), range, request.getRevision(), keysOnly);
         hasRead = true;
+        var text = request.getText().isEmpty() ? null : new ByteSearch(request.getText());
         while (keys.hasNext()) {
             KeyValue key = keys.next();
-            if (hasText(key.getKey()) || (request.getInValues() && hasText(key.getValue()))) {
+            if (text == null
+                    || text.indexOf(key.getKey(), 0) >= 0
+                    || (request.getInValues() && text.indexOf(key.getValue(), 0) >= 0)) {
                 check(key);
             }
         }
@@ -196,15 +199,5 @@ public final class FindCommand {
             case UNREADABLE -> unreadable++;
             case DIFFERS -> {}
         }
-    }
-
-    private boolean hasText(ByteString bytes) {
-        ByteString text = request.getText();
-        for (int i = 0; i + text.size() <= bytes.size(); i++) {
-            if (bytes.substring(i, i + text.size()).equals(text)) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -1,4 +1,4 @@
-package io.metastore.node.browse;
+package io.metastore.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.metastore.node.browse;
+package io.metastore.query;
 
 import com.google.protobuf.ByteString;
 
@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
  * Finds bytes in bytes, with the algorithm of Knuth, Morris and Pratt. It looks at each byte only a
  * few times, whatever a client searches for. Immutable.
  */
-final class ByteSearch {
+public final class ByteSearch {
     private final ByteString wanted;
 
     /** For each length of a match: how long a match is left when the next byte is wrong. */
@@ -15,7 +15,7 @@ final class ByteSearch {
     /**
      * @param wanted at least one byte
      */
-    ByteSearch(ByteString wanted) {
+    public ByteSearch(ByteString wanted) {
         this.wanted = wanted;
         this.shorter = new int[wanted.size() + 1];
         for (int length = 2; length <= wanted.size(); length++) {
@@ -24,7 +24,7 @@ final class ByteSearch {
     }
 
     /** The first position of the wanted bytes at or after {@code from}, or -1. */
-    int indexOf(ByteString bytes, int from) {
+    public int indexOf(ByteString bytes, int from) {
         int matched = 0;
         for (int at = from; at < bytes.size(); at++) {
             matched = extended(matched, bytes.byteAt(at));
