@@ -194,7 +194,14 @@ final class RunningNode implements AutoCloseable {
             A_SECOND_LATER.execute(this::snapshotUnlessDelayed);
         } else {
             snapshotDue.set(false);
-            node.snapshot(done -> {});
+            node.snapshot(this::snapshotEnded);
+        }
+    }
+
+    /** The library refuses a snapshot while the one before is being written. */
+    private void snapshotEnded(Status status) {
+        if (status.getRaftError() == RaftError.EBUSY) {
+            A_SECOND_LATER.execute(this::snapshot);
         }
     }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,28 @@ class OlderSnapshotTest {
     private static final int ENTRIES = 30;
 
     @TempDir Path directory;
+
+    @Test
+    void a_snapshot_that_is_due_while_one_is_written_follows_it() {
+        Peer self = TestGroup.peers(1).get(0);
+        try (TestMember member =
+                new TestMember(TestMember.config(self, List.of(self), directory)).start()) {
+            Eventually.until("leader", member::leads);
+            var written = new CompletableFuture<Void>();
+            member.machine().mayWrite = written;
+            member.commit("first");
+            member.consensus().snapshot();
+            member.commit("second");
+            Path second =
+                    directory.resolve(
+                            "snapshot/snapshot_" + member.consensus().status().appliedIndex());
+
+            member.consensus().snapshot();
+            written.complete(null);
+
+            Eventually.until("the second snapshot", () -> Files.exists(second));
+        }
+    }
 
     @Test
     void a_member_starts_despite_the_remains_of_an_older_snapshot() throws IOException {

@@ -28,6 +28,9 @@ public final class RecordingMachine implements StateMachine {
         this(() -> {});
     }
 
+    /** Snapshots are written when this is complete. */
+    volatile CompletableFuture<Void> mayWrite = CompletableFuture.completedFuture(null);
+
     /**
      * @param beforeLoading called before each snapshot is loaded
      */
@@ -74,7 +77,7 @@ public final class RecordingMachine implements StateMachine {
     @Override
     public synchronized CompletionStage<Void> saveSnapshot(Path directory) {
         List<String> captured = List.copyOf(entries);
-        return CompletableFuture.runAsync(() -> write(directory.resolve("entries"), captured));
+        return mayWrite.thenRunAsync(() -> write(directory.resolve("entries"), captured));
     }
 
     @Override
