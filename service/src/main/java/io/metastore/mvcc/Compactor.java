@@ -26,6 +26,7 @@ public final class Compactor {
     private final int stepRowsMax;
     private final LongAdder removedVersions = new LongAdder();
     private @Nullable PendingHash hash;
+    private long stepRevisions;
 
     /** Up to where {@link #hash} has got the rows. */
     private @Nullable CompactionProgress hashed;
@@ -56,6 +57,11 @@ public final class Compactor {
         return MetaRows.compacted(engine);
     }
 
+    /** The number of revisions that the last step has passed; 0 if it has ended a compaction. */
+    public long stepRevisions() {
+        return stepRevisions;
+    }
+
     /** The number of versions removed since the start. */
     public long removedVersions() {
         return removedVersions.sum();
@@ -82,6 +88,7 @@ public final class Compactor {
             hashed = null;
             step = CompactionStep.plan(snapshot, progress, stepRowsMax, hash);
             hashed = step.to();
+            stepRevisions = hashed == null ? 0 : hashed.next().main() - progress.next().main();
             if (hash != null && hashed == null) {
                 hash.end();
             }

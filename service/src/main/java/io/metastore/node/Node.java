@@ -194,6 +194,7 @@ public final class Node implements AutoCloseable {
                 compaction,
                 new Defragmentation(
                         stores.keys(),
+                        compaction::finished,
                         environment.executors().defragmentation(),
                         environment.nanoTime(),
                         this::defragmented),

@@ -28,6 +28,9 @@ final class WritePace {
     /** The longest flush for a snapshot. A member that stops waits for it. */
     static final long SNAPSHOT_MILLIS_MAX = 4000;
 
+    /** With flushes closer together, so many files would wait for merges that writers stop. */
+    private static final long DISTANCE_MILLIS_MIN = 1000;
+
     /** A flush takes at most this fraction of the time since the one before. */
     private static final int TIME_FRACTION = 5;
 
@@ -72,15 +75,16 @@ final class WritePace {
 
     private synchronized void begin(long bufferedBytes, boolean merging, long millisMax) {
         flushes++;
-        if (off) {
+        long sinceMillis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - flushedNanos);
+        flushedNanos = nanoTime.getAsLong();
+        if (off || sinceMillis < DISTANCE_MILLIS_MIN) {
+            hurry();
             return;
         }
-        long sinceMillis = TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - flushedNanos);
         long millis = 1 + Math.min(millisMax, sinceMillis / TIME_FRACTION);
         long wanted = Math.max(BYTES_PER_SECOND_MIN, bufferedBytes * 1000 / millis);
         rate.accept(Math.min(FULL_BYTES_PER_SECOND, wanted));
         slow = true;
-        flushedNanos = nanoTime.getAsLong();
         committedBytes = 0;
         if (!merging) {
             waitsForMerges++;

@@ -4,6 +4,7 @@ import io.metastore.mvcc.MvccStore;
 import io.metastore.node.admission.Admission;
 import io.metastore.node.replication.Proposals;
 import io.metastore.node.runtime.NodeEnvironment;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -52,6 +53,11 @@ public final class Compaction {
 
     public CompactionService service(Admission admission, Proposals proposals) {
         return new CompactionService(admission, proposals, runner);
+    }
+
+    /** Hurries the removal of old versions, and completes at its end. */
+    public CompletionStage<Void> finished() {
+        return runner.finished();
     }
 
     /** Whether old versions are being removed. */

@@ -39,7 +39,6 @@ final class CompactionRunner {
     private final long pauseMillis;
     private final Consumer<Throwable> failed;
     private final int piecesPerStep;
-    private final int rowsPerPiece;
     private long pieces;
     private long lastPauseMillis;
     private long revisionBeforePause;
@@ -63,8 +62,7 @@ final class CompactionRunner {
             Consumer<Throwable> failed) {
         this.store = store;
         this.piecesPerStep = (settings.rowsPerStep() - 1) / PIECE_ROWS_MAX + 1;
-        this.rowsPerPiece = settings.rowsPerStep() / piecesPerStep;
-        this.compactor = new Compactor(store, rowsPerPiece);
+        this.compactor = new Compactor(store, settings.rowsPerStep() / piecesPerStep);
         this.thread = thread;
         this.pauseMillis = settings.pauseMillis();
         this.failed = failed;
@@ -92,6 +90,11 @@ final class CompactionRunner {
     /** Versions removed since the process started. Any thread. */
     long removedVersions() {
         return compactor.removedVersions();
+    }
+
+    /** Completes when this member has removed the versions of all compactions so far. */
+    CompletionStage<Void> finished() {
+        return removed(store.compactRevision());
     }
 
     /** Completes when this member has removed the versions up to a compacted revision. */
@@ -156,7 +159,9 @@ final class CompactionRunner {
             return least;
         }
         long yielding =
-                Math.min(YIELDING_PAUSE_MILLIS_MAX, lastPauseMillis * rowsPerPiece / (2 * written));
+                Math.min(
+                        YIELDING_PAUSE_MILLIS_MAX,
+                        lastPauseMillis * compactor.stepRevisions() / (2 * written));
         yieldedMillis += yielding;
         return Math.max(least, yielding);
     }

@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Defragmentation {
     private final MvccStore store;
+    private final Supplier<CompletionStage<Void>> compacted;
     private final Executor thread;
     private final LongSupplier nanoTime;
     private final LongConsumer tookNanos;
@@ -29,12 +31,18 @@ public final class Defragmentation {
     private @Nullable CompletableFuture<Void> next;
 
     /**
+     * @param compacted completes when old versions have been removed, which frees the space
      * @param thread runs it; occupied for as long as that takes
      * @param tookNanos called after each run, before its callers are answered
      */
     public Defragmentation(
-            MvccStore store, Executor thread, LongSupplier nanoTime, LongConsumer tookNanos) {
+            MvccStore store,
+            Supplier<CompletionStage<Void>> compacted,
+            Executor thread,
+            LongSupplier nanoTime,
+            LongConsumer tookNanos) {
         this.store = store;
+        this.compacted = compacted;
         this.thread = thread;
         this.nanoTime = nanoTime;
         this.tookNanos = tookNanos;
@@ -79,7 +87,7 @@ public final class Defragmentation {
         }
         next = null;
         running = true;
-        thread.execute(() -> defragment(answer));
+        compacted.get().thenRunAsync(() -> defragment(answer), thread);
     }
 
     private void defragment(CompletableFuture<Void> answer) {

@@ -24,7 +24,7 @@ final class WritePaceTest {
     void the_sooner_a_flush_follows_the_one_before_the_faster_it_is() {
         assertThat(flush(300, BUFFER, false)).isCloseTo(BUFFER / 2, withPercentage(1));
         assertThat(flush(1, BUFFER, false)).isCloseTo(5 * BUFFER, withPercentage(1));
-        assertThat(flush(0, BUFFER, false)).isEqualTo(FULL_BYTES_PER_SECOND);
+        assertThat(flush(0, 1000, false)).isEqualTo(FULL_BYTES_PER_SECOND);
     }
 
     @Test

@@ -15,9 +15,14 @@ final class DefragmentationTest {
     private final Deque<Long> durations = new ArrayDeque<>();
     private int runs;
     private boolean failing;
+    private CompletableFuture<Void> compacted = CompletableFuture.completedFuture(null);
     private final Defragmentation defragmentation =
             new Defragmentation(
-                    new MvccStore(engine()), waiting::addLast, () -> runs * 5L, durations::addLast);
+                    new MvccStore(engine()),
+                    () -> compacted,
+                    waiting::addLast,
+                    () -> runs * 5L,
+                    durations::addLast);
 
     @Test
     void a_run_is_answered_when_it_is_over() {
@@ -30,6 +35,18 @@ final class DefragmentationTest {
         assertThat(answer).isCompleted();
         assertThat(defragmentation.isRunning()).isFalse();
         assertThat(durations).containsExactly(5L);
+    }
+
+    @Test
+    void a_run_begins_when_old_versions_have_been_removed() {
+        compacted = new CompletableFuture<>();
+        CompletableFuture<Void> answer = run();
+        assertThat(waiting).isEmpty();
+
+        compacted.complete(null);
+        waiting.remove().run();
+
+        assertThat(answer).isCompleted();
     }
 
     @Test

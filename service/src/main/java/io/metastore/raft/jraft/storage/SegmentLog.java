@@ -28,8 +28,8 @@ final class SegmentLog implements Closeable {
     /** The write that reaches this size is the last one of its segment. */
     static final int SEGMENT_BYTES = 16 << 20;
 
-    /** Spare files are kept while this many more would fit: twice the default disk reserve. */
-    private static final long ROOM_SEGMENTS = 64;
+    /** Spare files are kept while this many more would fit: four times the default disk reserve. */
+    private static final long ROOM_SEGMENTS = 128;
 
     /** A larger write gets a buffer of its own. */
     private static final int BUFFER_BYTES = 2 << 20;
