@@ -37,7 +37,7 @@ def parser() -> argparse.ArgumentParser:
                                    formatter_class=argparse.RawDescriptionHelpFormatter)
     add = made.add_argument
     add("--only", default="", metavar="LIST", help="products (etcd,memory,rocksdb) and parts, separated by commas")
-    add("--more", action="store_true", help="also the parts that have no place in the manual")
+    add("--more", action="store_true", help="also the parts that are listed below under --more")
     add("--rounds", type=positive, default=3, metavar="N", help="measurements of which the median counts (3)")
     add("--warm-up", type=positive, metavar="SECONDS",
         help="load after which three members count as warm (110, with --size 60); a single one gets half of it")
