@@ -24,12 +24,12 @@ public final class RecordingMachine implements StateMachine {
     private volatile int snapshotsLoaded;
     private volatile @Nullable Throwable failure;
 
+    /** Snapshots are written when this is complete. */
+    volatile CompletableFuture<Void> mayWrite = CompletableFuture.completedFuture(null);
+
     RecordingMachine() {
         this(() -> {});
     }
-
-    /** Snapshots are written when this is complete. */
-    volatile CompletableFuture<Void> mayWrite = CompletableFuture.completedFuture(null);
 
     /**
      * @param beforeLoading called before each snapshot is loaded
