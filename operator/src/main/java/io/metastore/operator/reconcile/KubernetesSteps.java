@@ -79,6 +79,10 @@ public class KubernetesSteps {
     }
 
     private void create(Step.Create create, MetaStoreCluster cluster, Observation observation) {
+        // What is missing may have gone with the cluster. A new pod would leave a claim behind.
+        if (client.resource(cluster).get() == null) {
+            return;
+        }
         Names names = observation.names();
         if (observation.state().joinList().isEmpty()) {
             Collection<String> urls =

@@ -659,6 +659,15 @@ final class OperatorIT {
 
         lab.kubectl("delete", "statefulset", "company", "--cascade=foreground", "--wait=true");
         assertThat(volumeOfCompany()).isEqualTo(volume);
+        lab.await(
+                "a new pod",
+                () ->
+                        lab.admin()
+                                        .pods()
+                                        .inNamespace(KubeLab.NAMESPACE)
+                                        .withName("company-0")
+                                        .get()
+                                != null);
 
         lab.kubectl("delete", "msc", "company", "--wait=false");
         lab.await("no volume", () -> !lab.claims().contains("data-company-0"));

@@ -11,6 +11,15 @@ import org.junit.jupiter.api.Test;
 /** The life of a cluster. */
 final class ClusterReconcilerTest extends ReconcilerFixture {
     @Test
+    void a_cluster_that_was_deleted_meanwhile_gets_no_pods() {
+        client.resource(cluster).delete();
+
+        reconcile();
+
+        assertThat(statefulSet()).isNull();
+    }
+
+    @Test
     void a_new_cluster_grows_to_its_size_and_settles() {
         settle();
 

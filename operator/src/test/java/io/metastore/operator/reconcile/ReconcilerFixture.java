@@ -75,6 +75,7 @@ abstract class ReconcilerFixture {
         server = new FakeApiServer(clock);
         client = new KubernetesClientBuilder().withConfig(server.config()).build();
         reports = new PodReports(members);
+        client.resource(cluster).create();
         startOperator();
     }
 
