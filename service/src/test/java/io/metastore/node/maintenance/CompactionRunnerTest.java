@@ -19,12 +19,7 @@ final class CompactionRunnerTest {
     private final ReplicaFixture member = new ReplicaFixture(1);
     private final ManualTimer executor = member.timer;
     private final List<Throwable> failures = new ArrayList<>();
-    private final CompactionRunner runner =
-            new CompactionRunner(
-                    member.store,
-                    new CompactionSettings(ROWS_PER_STEP, PAUSE_MILLIS, null),
-                    executor.scheduler(),
-                    failures::add);
+    private final CompactionRunner runner = runner(ROWS_PER_STEP);
 
     @Test
     void old_versions_go_step_by_step_with_pauses() {
@@ -45,12 +40,7 @@ final class CompactionRunnerTest {
     @Test
     void a_large_step_goes_in_pieces_that_come_sooner_while_somebody_waits() {
         int piece = CompactionRunner.PIECE_ROWS_MAX;
-        var large =
-                new CompactionRunner(
-                        member.store,
-                        new CompactionSettings(4 * piece, PAUSE_MILLIS, null),
-                        executor.scheduler(),
-                        failures::add);
+        var large = runner(4 * piece);
         putVersions(5 * piece);
         compact(5 * piece + 1);
         large.wake();
@@ -70,12 +60,7 @@ final class CompactionRunnerTest {
     void beside_writes_pieces_come_seldom_but_remove_twice_what_is_written() {
         int piece = CompactionRunner.PIECE_ROWS_MAX;
         long longest = CompactionRunner.YIELDING_PAUSE_MILLIS_MAX;
-        var large =
-                new CompactionRunner(
-                        member.store,
-                        new CompactionSettings(10 * piece, PAUSE_MILLIS, null),
-                        executor.scheduler(),
-                        failures::add);
+        var large = runner(10 * piece);
         putVersions(6 * piece);
         compact(6 * piece + 1);
         large.wake();
@@ -96,12 +81,7 @@ final class CompactionRunnerTest {
     @Test
     void pieces_that_remove_nothing_follow_each_other_at_once() {
         int rows = 2 * CompactionRunner.PIECE_ROWS_MAX;
-        var large =
-                new CompactionRunner(
-                        member.store,
-                        new CompactionSettings(rows, PAUSE_MILLIS, null),
-                        executor.scheduler(),
-                        failures::add);
+        var large = runner(rows);
         for (int key = 0; key < rows; key++) {
             member.carryOut(ReplicaFixture.put("k" + key, 0));
         }
@@ -205,6 +185,14 @@ final class CompactionRunnerTest {
 
         assertThat(failures).hasSize(1);
         assertThat(executor.waiting()).isZero();
+    }
+
+    private CompactionRunner runner(int rowsPerStep) {
+        return new CompactionRunner(
+                member.store,
+                new CompactionSettings(rowsPerStep, PAUSE_MILLIS, null),
+                executor.scheduler(),
+                failures::add);
     }
 
     private void putVersions(int count) {
