@@ -146,6 +146,17 @@ final class StandbyTest extends ReconcilerFixture {
                                         + " "
                                         + Boolean.TRUE.equals(job.getSpec().getSuspend()))
                 .containsExactlyInAnyOrder("promote false", "abort true");
+        assertThat(jobs())
+                .filteredOn(job -> job.getMetadata().getName().endsWith("-promote"))
+                .flatMap(
+                        job ->
+                                job.getSpec()
+                                        .getTemplate()
+                                        .getSpec()
+                                        .getContainers()
+                                        .get(0)
+                                        .getArgs())
+                .startsWith("standby", "promote");
 
         promote("null");
         twice();
