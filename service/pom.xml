@@ -332,11 +332,7 @@
           <scanDependenciesDisable>true</scanDependenciesDisable>
           <operationIdStrategy>PACKAGE_CLASS_METHOD</operationIdStrategy>
           <filter>io.metastore.rest.reference.GeneratedPaths</filter>
-          <systemPropertyVariables>
-            <mp.openapi.extensions.smallrye.defaultProduces>application/json</mp.openapi.extensions.smallrye.defaultProduces>
-            <mp.openapi.extensions.smallrye.defaultConsumes>application/json</mp.openapi.extensions.smallrye.defaultConsumes>
-            <mp.openapi.schema.com.google.protobuf.ByteString>{"name": "ByteString", "type": "string"}</mp.openapi.schema.com.google.protobuf.ByteString>
-          </systemPropertyVariables>
+          <configProperties>${project.basedir}/src/main/openapi/generator.properties</configProperties>
         </configuration>
         <executions>
           <execution>
