@@ -8,6 +8,11 @@ public interface Snapshot extends View, AutoCloseable {
     /** The term of the entry at {@link #appliedIndex()}. */
     long appliedTerm();
 
+    /** Whether {@link #count} is cheap for any number of rows. */
+    default boolean countsWithoutScan() {
+        return false;
+    }
+
     @Override
     void close();
 }

@@ -5,6 +5,7 @@ import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.mvcc.row.KeyRange;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * Evaluates a range request on the versions of one revision:
@@ -22,6 +23,17 @@ final class RangeEvaluator {
 
     /** Returns the response without a header. */
     static RangeResponse evaluate(Versions versions, RangeRequest request, AnswerRoom room) {
+        return evaluate(versions, request, room, versions::count);
+    }
+
+    /**
+     * @param counter counts the keys of a range that the scan has not read to its end
+     */
+    static RangeResponse evaluate(
+            Versions versions,
+            RangeRequest request,
+            AnswerRoom room,
+            ToLongFunction<KeyRange> counter) {
         KeyRange range = KeyRange.of(request.getKey(), request.getRangeEnd());
         if (request.getCountOnly()) {
             return RangeResponse.newBuilder().setCount(versions.count(range)).build();
@@ -30,7 +42,7 @@ final class RangeEvaluator {
         WantedVersions wanted = new WantedVersions(request, room);
         versions.visit(range, RangeOrder.direction(request), version -> wanted.add(version) != max);
         long seen = wanted.seen();
-        long count = max == 0 || seen < max ? seen : versions.count(range);
+        long count = max == 0 || seen < max ? seen : counter.applyAsLong(range);
         List<KeyValue> sorted = wanted.sorted();
         long limit = request.getLimit();
         boolean more = limit > 0 && sorted.size() > limit;

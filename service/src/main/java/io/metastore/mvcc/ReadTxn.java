@@ -55,6 +55,17 @@ public final class ReadTxn implements ReadView, AutoCloseable {
         return RangeEvaluator.evaluate(versionsAt(request.getRevision()), request, room);
     }
 
+    /**
+     * Like {@link #range}, for what may be a page of a list. {@link #isAtMost} does not hold for
+     * it, because it may count the keys before its range.
+     */
+    public RangeResponse page(RangeRequest request, AnswerRoom room, PageCounts counts) {
+        long revision = resolve(request.getRevision());
+        Versions versions = versionsAt(revision);
+        return RangeEvaluator.evaluate(
+                versions, request, room, range -> counts.count(versions, revision, range));
+    }
+
     @Override
     public void visit(KeyRange range, Predicate<KeyValue> visitor) {
         new LatestVersions(snapshot).visit(range, Direction.FORWARD, visitor);
@@ -72,7 +83,8 @@ public final class ReadTxn implements ReadView, AutoCloseable {
         if (request.getRevision() > 0 && request.getRevision() != revisions.current()) {
             return isAtMost(Keyspace.INDEX, range.indexFrom(), range.indexTo(), rows);
         }
-        long max = RangeEvaluator.scanMax(request);
+        // Whatever the limit is, the response counts all keys of the range.
+        long max = snapshot.countsWithoutScan() ? RangeEvaluator.scanMax(request) : 0;
         return (max != 0 && max <= rows)
                 || isAtMost(Keyspace.LATEST, range.from(), range.to(), rows);
     }

@@ -33,6 +33,11 @@ final class MemorySnapshot implements Snapshot {
     }
 
     @Override
+    public boolean countsWithoutScan() {
+        return true;
+    }
+
+    @Override
     public long appliedIndex() {
         return state().appliedIndex();
     }

@@ -52,6 +52,18 @@ public final class KeyRange {
         return new KeyRange(successor(key.toByteArray()), to, false);
     }
 
+    /** The part of this range before {@code key}, which is one of its keys; it may be empty. */
+    public KeyRange before(byte[] key) {
+        return new KeyRange(from, key, false);
+    }
+
+    /** Whether {@code other} is this range from one of its keys on. */
+    public boolean endsWith(KeyRange other) {
+        return !other.isEmpty()
+                && Arrays.equals(to, other.to)
+                && Arrays.compareUnsigned(from, other.from) <= 0;
+    }
+
     /** The smallest range that contains this one and {@code other}; neither may be empty. */
     public KeyRange cover(KeyRange other) {
         if (equals(other)) {

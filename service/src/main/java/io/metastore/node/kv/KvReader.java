@@ -8,6 +8,7 @@ import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.apply.TxnReads;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.PageCounts;
 import io.metastore.mvcc.RangeChunks;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.node.replication.Headers;
@@ -16,6 +17,7 @@ import io.metastore.node.runtime.NodeStats;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,7 @@ public final class KvReader {
     private final CorruptionGuard guard;
     private final Headers headers;
     private final NodeStats stats;
+    private final PageCounts counts = new PageCounts();
 
     public KvReader(
             MvccStore store,
@@ -59,7 +62,7 @@ public final class KvReader {
                 RangeResponse response =
                         answers.needsMemory(expectedBytes)
                                 ? null
-                                : answers.build(room -> respond(txn, request, room));
+                                : answers.build(room -> respond(txn, () -> txn.range(request, room)));
                 if (response != null) {
                     return CompletableFuture.completedFuture(response);
                 }
@@ -71,12 +74,12 @@ public final class KvReader {
 
     private RangeResponse read(RangeRequest request, AnswerRoom room) {
         try (ReadTxn txn = store.read()) {
-            return respond(txn, request, room);
+            return respond(txn, () -> txn.page(request, room, counts));
         }
     }
 
-    private RangeResponse respond(ReadTxn txn, RangeRequest request, AnswerRoom room) {
-        return stats.times().range(() -> guard.read(() -> txn.range(request, room))).toBuilder()
+    private RangeResponse respond(ReadTxn txn, Supplier<RangeResponse> range) {
+        return stats.times().range(() -> guard.read(range)).toBuilder()
                 .setHeader(headers.apply(txn.revision()))
                 .build();
     }

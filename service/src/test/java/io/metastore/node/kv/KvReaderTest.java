@@ -7,14 +7,22 @@ import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.command.Command;
+import io.metastore.engine.Engine;
+import io.metastore.engine.WriteBatch;
+import io.metastore.engine.rocksdb.RocksDbEngine;
+import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.WriteTxn;
+import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.runtime.CorruptionGuard;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Reads while other clients take the memory for responses. */
+/** Which reads wait for a worker, or for memory that other clients have taken. */
 final class KvReaderTest {
     private static final int MEMORY_BYTES = 1 << 20;
 
@@ -22,13 +30,7 @@ final class KvReaderTest {
     private final MessageMemory memory =
             new MessageMemory(MEMORY_BYTES, 7_000, 3_000, member.timer::nanoTime);
     private final Queue<Runnable> work = new ArrayDeque<>();
-    private final KvReader reader =
-            new KvReader(
-                    member.store,
-                    new ResponseBuilder(memory, work::add),
-                    new CorruptionGuard(cause -> {}),
-                    member.headers,
-                    member.stats);
+    private final KvReader reader = reader(member.store);
 
     @Test
     void a_large_value_is_not_read_before_there_is_memory_for_it() {
@@ -52,6 +54,42 @@ final class KvReaderTest {
         memory.open().resize(MEMORY_BYTES);
 
         assertThat(get("small")).isCompleted();
+    }
+
+    @Test
+    void many_keys_in_rocksdb_are_counted_by_a_worker_whatever_the_limit(@TempDir Path directory) {
+        try (Engine engine = RocksDbEngine.open(directory, 0, KeyMetadata::ofRow)) {
+            var store = new MvccStore(engine);
+            try (WriteBatch batch = engine.begin()) {
+                WriteTxn txn = store.write(batch);
+                for (int i = 0; i < 1000; i++) {
+                    txn.put(ByteString.copyFromUtf8("a" + i), ByteString.EMPTY, 0);
+                }
+                txn.end();
+                batch.commit();
+            }
+            RangeRequest first =
+                    RangeRequest.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("a"))
+                            .setRangeEnd(ByteString.copyFromUtf8("b"))
+                            .setLimit(1)
+                            .build();
+
+            var response = reader(store).range(first, Runnable::run).toCompletableFuture();
+            assertThat(response).isNotDone();
+
+            work.remove().run();
+            assertThat(response.join().getCount()).isEqualTo(1000);
+        }
+    }
+
+    private KvReader reader(MvccStore store) {
+        return new KvReader(
+                store,
+                new ResponseBuilder(memory, work::add),
+                new CorruptionGuard(cause -> {}),
+                member.headers,
+                member.stats);
     }
 
     private void put(String key, int valueBytes) {

@@ -1,0 +1,93 @@
+package io.metastore.mvcc;
+
+import static io.metastore.mvcc.StoreFixture.ZERO;
+import static io.metastore.mvcc.StoreFixture.all;
+import static io.metastore.mvcc.StoreFixture.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.RangeRequest.SortOrder;
+import io.metastore.api.etcdserverpb.RangeResponse;
+import io.metastore.engine.Cursor;
+import io.metastore.engine.Snapshot;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+final class PageCountsTest {
+    private final StoreFixture fixture = new StoreFixture();
+    private final List<PageCounts> members =
+            List.of(new PageCounts(), new PageCounts(), new PageCounts());
+    private long rowsRead;
+
+    @Test
+    void a_page_is_what_a_range_returns_whatever_was_asked_before() {
+        var random = new Random(1);
+        fixture.put("0020B", "between two ends");
+        for (int i = 0; i < 20_000; i++) {
+            if (i % 20 == 0) {
+                if (random.nextInt(3) == 0) {
+                    fixture.delete(key(random.nextInt(40)));
+                } else {
+                    fixture.put(key(random.nextInt(40)), "value");
+                }
+            }
+            // Revisions 256 apart share a place, and so do ends with equal hash codes.
+            long revision = fixture.store.revision() - random.nextInt(2) * 256 - random.nextInt(2);
+            RangeRequest.Builder request =
+                    RangeRequest.newBuilder()
+                            .setKey(bytes(key(random.nextInt(40))))
+                            .setRangeEnd(
+                                    List.of(ZERO, bytes("0020Aa"), bytes("0020BB"), bytes("0030"))
+                                            .get(random.nextInt(4)))
+                            .setRevision(Math.max(0, revision))
+                            .setSortOrder(SortOrder.forNumber(random.nextInt(3)))
+                            .setLimit(random.nextInt(4));
+
+            assertThat(page(0, request)).as("%d: %s", i, request).isEqualTo(fixture.range(request));
+        }
+    }
+
+    @Test
+    void a_list_reads_each_key_a_few_times_although_its_pages_go_to_different_members() {
+        int keys = 5000;
+        for (int i = 0; i < keys; i++) {
+            fixture.put(key(i), "value");
+        }
+        RangeRequest.Builder request = all().setLimit(50).setRevision(fixture.store.revision());
+
+        for (int first = 0; first < keys; first += 50) {
+            RangeResponse page = page(first % members.size(), request);
+            assertThat(page.getCount()).isEqualTo(keys - first);
+            request.setKey(page.getKvs(49).getKey().concat(ZERO));
+            fixture.delete(key(keys - 1 - first));
+        }
+
+        assertThat(rowsRead).isBetween((long) keys, 8L * keys);
+    }
+
+    private static String key(int number) {
+        return "%04d".formatted(number);
+    }
+
+    private RangeResponse page(int member, RangeRequest.Builder request) {
+        try (var txn = new ReadTxn(countingRows(Snapshot.class, fixture.engine.snapshot()))) {
+            return txn.page(request.build(), AnswerRoom.UNBOUNDED, members.get(member));
+        }
+    }
+
+    private <T> T countingRows(Class<T> type, T source) {
+        return type.cast(
+                Proxy.newProxyInstance(
+                        type.getClassLoader(),
+                        new Class<?>[] {type},
+                        (proxy, method, arguments) -> {
+                            rowsRead += method.getName().equals("next") ? 1 : 0;
+                            Object result = method.invoke(source, arguments);
+                            return result instanceof Cursor cursor
+                                    ? countingRows(Cursor.class, cursor)
+                                    : result;
+                        }));
+    }
+}
