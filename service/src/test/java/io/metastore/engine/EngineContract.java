@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -130,6 +131,28 @@ public abstract class EngineContract {
         assertThat(engine.get(LATEST, bytes("a"))).isNull();
         delete("a");
         assertThat(engine.count(LATEST, START, null)).isZero();
+    }
+
+    @Test
+    void a_batch_reads_the_row_of_a_lease_as_it_was_last_committed() {
+        var random = new Random(1);
+        for (int i = 0; i < 500; i++) {
+            byte[] key = bytes(List.of("lease-01", "lease-02", "lease-01/key").get(i % 3));
+            byte[] committed = engine.get(Keyspace.LEASE, key);
+            try (WriteBatch batch = engine.begin()) {
+                if (random.nextBoolean()) {
+                    assertThat(batch.get(Keyspace.LEASE, key)).isEqualTo(committed);
+                }
+                if (random.nextInt(4) == 0) {
+                    batch.delete(Keyspace.LEASE, key);
+                } else {
+                    batch.put(Keyspace.LEASE, key, bytes("v".repeat(random.nextInt(20))));
+                }
+                if (random.nextInt(4) != 0) {
+                    batch.commit();
+                }
+            }
+        }
     }
 
     @Test

@@ -47,6 +47,7 @@ final class Database {
     private final ReadOptions readOptions = new ReadOptions();
     private final ReferenceCount uses;
     private final MemoryEngine meta = new MemoryEngine();
+    private final LeaseCache leases = new LeaseCache();
     private volatile Published published;
 
     /** As last calculated, by any thread. */
@@ -176,6 +177,10 @@ final class Database {
 
     MemoryEngine meta() {
         return meta;
+    }
+
+    LeaseCache leases() {
+        return leases;
     }
 
     RocksDB rocks() {

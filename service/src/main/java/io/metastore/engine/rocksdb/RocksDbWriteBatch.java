@@ -127,6 +127,9 @@ final class RocksDbWriteBatch implements WriteBatch {
         if (written != null) {
             return written == UncommittedRows.REMOVED ? null : written;
         }
+        if (keyspace == Keyspace.LEASE) {
+            return database.leases().get(database, key);
+        }
         byte[] committed = database.get(keyspace, key);
         if (keyspace == Keyspace.LATEST) {
             remember(key, committed);
@@ -197,6 +200,10 @@ final class RocksDbWriteBatch implements WriteBatch {
             database.rocks().write(options, writes);
         } catch (RocksDBException e) {
             throw database.failed("write", e);
+        }
+        UncommittedRows leases = own.get(Keyspace.LEASE);
+        if (leases != null) {
+            leases.forEach(database.leases()::committed);
         }
         meta.commit();
         engine.committed(database, commitMetadata, writes.getDataSize());

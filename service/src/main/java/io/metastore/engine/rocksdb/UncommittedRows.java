@@ -4,6 +4,7 @@ import io.metastore.engine.Cursor;
 import java.util.Arrays;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,10 @@ final class UncommittedRows {
     /** The value written, {@link #REMOVED}, or null if the batch has not changed the row. */
     byte @Nullable [] get(byte[] key) {
         return rows.isEmpty() ? null : rows.get(key);
+    }
+
+    void forEach(BiConsumer<byte[], byte[]> action) {
+        rows.forEach(action);
     }
 
     /** Merges these rows with committed ones. The result closes {@code committed}. */
