@@ -36,6 +36,8 @@ class Timing:
     window: float = 30
     short: float = 10
     settle_max: float = 30
+    # How often a round measures the figures that matter most.
+    repeats: int = 3
 
 
 @dataclasses.dataclass(frozen=True)

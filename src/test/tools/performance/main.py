@@ -1,6 +1,6 @@
 """Measures MetaStore beside real etcd, and shows each goal beside its figure. Nothing else should use the machine.
 
-Without --size: the speed of three members. Each round starts a new cluster of each product, in a different order.
+Without --size: the speed of three members. Each round starts a cluster of each product, and they take turns in each part.
 With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
 The exit code is 1 if a request has failed. A missed goal does not change it.
 """
@@ -101,7 +101,7 @@ def smoke(setup: Setup, report: Report) -> None:
     """Each part runs on MetaStore at least once, and each engine under both kinds of load."""
     plain = {*speed.PARTS, *speed.MORE} - {"tls"}
     for product, parts in ("etcd", {"warm", "keepalives", "repeated"}), ("memory", plain), ("rocksdb", {"tls"}):
-        speed.measure(setup, report, product, parts)
+        speed.measure(setup, report, [product], parts)
     # A new member must need a snapshot, although the log is short.
     store = size.Store(50_000, 256, budget=2**29, heap=2**29, rounds=1, watchers=200, leases=100, pods=400, lease_seconds=5,
                        flags=("--snapshot-count", "400"))
@@ -124,16 +124,15 @@ def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
         return
     for number in range(options.rounds):
         first = number % len(products)
-        for product in products[first:] + products[:first]:
-            report.say(f"round {number + 1} of {options.rounds}: {product}")
-            speed.measure(setup, report, product, parts)
+        report.say(f"round {number + 1} of {options.rounds}")
+        speed.measure(setup, report, products[first:] + products[:first], parts)
 
 
 def main() -> None:
     options = parser().parse_args()
     choose(options)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    timing = Timing(1, 1, 0.5, 1, 0.5, 0) if options.smoke else size.TIMING if options.size else Timing()
+    timing = Timing(1, 1, 0.5, 1, 0.5, 0, repeats=1) if options.smoke else size.TIMING if options.size else Timing()
     if options.warm_up and not options.smoke:
         timing = dataclasses.replace(timing, warm_up=options.warm_up)
     name = "smoke" if options.smoke else f"size-{options.size / 1e9:g}GB" if options.size else "speed"

@@ -1,6 +1,9 @@
 """Three members under the load of a Kubernetes API server."""
 
+import contextlib
 import json
+from collections.abc import Callable, Sequence
+from functools import partial
 
 import load
 from cluster import Cluster, Failure, Setup, output
@@ -9,8 +12,8 @@ from report import Report, Row
 PARTS = {
     "start": "the start, and the very first transaction, watch and compaction",
     "cold": "the first 40 s of load",
-    "warm": "rate, CPU time and memory after the warm-up",
-    "p99": "1,000 writes per second",
+    "warm": "rate, CPU time and memory after the warm-up, three times in a round",
+    "p99": "1,000 writes per second, three times in a round",
     "lists": "warm and p99 beside ten lists of 500 objects per second",
     "single": "one writer",
     "keepalives": "100 leases, each renewed on its own stream",
@@ -58,21 +61,30 @@ ROWS = [
 # The history of a fast product must fit.
 FLAGS = ["--quota-backend-bytes", 8 * 2**30]
 
+Step = tuple[str, Callable[[Cluster], None]]
 
-def measure(setup: Setup, report: Report, product: str, parts: set[str]) -> None:
+
+def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[str]) -> None:
     if plain := parts - {"tls"}:
-        with Cluster(setup, report, product, FLAGS) as cluster:
-            start(cluster, plain)
-            writes(cluster, "", plain)
-            for name, part in [("lists", lists), ("single", single), ("keepalives", keepalives),
-                               ("repeated", repeated), ("requests", requests)]:
-                if name in plain:
-                    with cluster.part(name):
-                        part(cluster)
+        others = {"lists": [lists, paced_lists], "single": [single], "keepalives": [keepalives],
+                  "repeated": [repeated], "requests": [requests]}
+        steps = [(name, step) for name, some in others.items() if name in plain for step in some]
+        in_turn(setup, report, products, [("start", partial(start, parts=plain)), *writes(setup, "", plain), *steps])
     if "tls" in parts:
-        with Cluster(setup, report, product, FLAGS, tls=True) as cluster:
-            start(cluster, set())
-            writes(cluster, "tls-", {"cold", "warm", "p99"})
+        steps = writes(setup, "tls-", {"cold", "warm", "p99"})
+        in_turn(setup, report, products, [("start", partial(start, parts=set())), *steps], tls=True)
+
+
+def in_turn(setup: Setup, report: Report, products: Sequence[str], steps: list[Step], tls: bool = False) -> None:
+    """A machine's speed changes within minutes, so all products take a step before any takes the next. The others are idle."""
+    with contextlib.ExitStack() as stack:
+        clusters = [stack.enter_context(Cluster(setup, report, product, FLAGS, tls)) for product in products]
+        for name, step in steps:
+            for cluster in clusters:
+                with cluster.part(name):
+                    step(cluster)
+                    if len(clusters) > 1:
+                        load.rest(cluster)
 
 
 def start(cluster: Cluster, parts: set[str]) -> None:
@@ -87,22 +99,26 @@ def start(cluster: Cluster, parts: set[str]) -> None:
             cluster.add(f"first-{call}", first[f"{call}Millis"])
 
 
-def writes(cluster: Cluster, prefix: str, parts: set[str]) -> None:
-    """One load is the first seconds, the warm-up for all later parts, and the warm measurement."""
-    timing = cluster.setup.timing
-    warm_up = max(timing.cold, timing.warm_up)
-    wanted = [(timing.cold, parts - {"start"}), (warm_up, parts - {"start", "cold"}), (warm_up + timing.window, "warm" in parts)]
-    ends = [end for end, needed in wanted if needed]
-    if not ends:
-        return
-    cluster.report.say(f"{cluster.product:8}{ends[-1]:g} s of {prefix}load …")
-    found = load.windows(cluster, ends)
-    cluster.add(f"{prefix}cold", found[timing.cold].per_second)
-    if "warm" in parts:
-        add_warm(cluster, prefix, found[ends[-1]])
-    if "p99" in parts:
-        with cluster.part(f"{prefix}p99"):
-            cluster.add(f"{prefix}p99", load.steady(cluster, "-rate", 1000).p99_millis)
+def writes(setup: Setup, prefix: str, parts: set[str]) -> list[Step]:
+    """The first seconds of load also begin the warm-up for all later parts, and their lead ends it."""
+    timing = setup.timing
+    rest_of_warm_up = timing.warm_up - timing.cold - timing.lead
+
+    def cold(cluster: Cluster) -> None:
+        cluster.add(f"{prefix}cold", load.windows(cluster, [timing.cold])[timing.cold].per_second)
+
+    def warm_up(cluster: Cluster) -> None:
+        load.windows(cluster, [rest_of_warm_up])
+
+    def warm(cluster: Cluster) -> None:
+        add_warm(cluster, prefix, load.steady(cluster))
+
+    def p99(cluster: Cluster) -> None:
+        cluster.add(f"{prefix}p99", load.steady(cluster, "-rate", 1000).p99_millis)
+
+    steps = [("cold", cold, parts - {"start"}), ("warm-up", warm_up, rest_of_warm_up > 0 and parts - {"start", "cold"}),
+             *[("warm", warm, "warm" in parts), ("p99", p99, "p99" in parts)] * (1 if prefix else timing.repeats)]
+    return [(prefix + name, step) for name, step, wanted in steps if wanted]
 
 
 def add_warm(cluster: Cluster, prefix: str, window: load.Window) -> None:
@@ -113,6 +129,9 @@ def add_warm(cluster: Cluster, prefix: str, window: load.Window) -> None:
 
 def lists(cluster: Cluster) -> None:
     add_warm(cluster, "lists-", load.steady(cluster, "-lists", 10))
+
+
+def paced_lists(cluster: Cluster) -> None:
     paced = load.steady(cluster, "-lists", 10, "-rate", 1000)
     cluster.add("lists-p99", paced.p99_millis)
     cluster.add("list", paced.list_p99_millis)

@@ -1,12 +1,17 @@
-"""Tests what a smoke run cannot see: the verdicts of the report, and that the relay delays and breaks."""
+"""Tests what a smoke run cannot see: the verdicts of the report, the turns of the products, and that the relay delays and breaks."""
 
 import contextlib
 import socket
+import tempfile
 import time
 import unittest
+from pathlib import Path
+from unittest import mock
 
+import speed
+from cluster import Cluster, Failure, Setup, Timing
 from relay import Relay
-from report import cell
+from report import Report, cell
 
 
 class CellTest(unittest.TestCase):
@@ -19,6 +24,25 @@ class CellTest(unittest.TestCase):
 
     def test_a_ratio_has_no_verdict_without_etcd(self) -> None:
         self.assertEqual(cell([60], [], "≥ 1.7 ×"), "60")
+
+
+class TurnsTest(unittest.TestCase):
+    def test_all_products_take_a_step_before_the_next_also_after_a_failure(self) -> None:
+        taken = []
+
+        def first(cluster: Cluster) -> None:
+            taken.append(f"first {cluster.product}")
+            if cluster.product == "etcd":
+                raise Failure("broken")
+
+        with (tempfile.TemporaryDirectory() as scratch, mock.patch.object(Report, "say"),
+              mock.patch("load.rest", lambda cluster: taken.append(f"rest {cluster.product}"))):
+            report = Report(Path(scratch, "report"), [])
+            speed.in_turn(Setup(Path(), Path(), Path(), Path(scratch), Timing()), report, ["etcd", "memory"],
+                          [("first", first), ("second", lambda cluster: taken.append(f"second {cluster.product}"))])
+        self.assertEqual(taken, ["first etcd", "first memory", "rest memory",
+                                 "second etcd", "rest etcd", "second memory", "rest memory"])
+        self.assertEqual(report.failures, ["etcd: first: broken"])
 
 
 class RelayTest(unittest.TestCase):
