@@ -15,8 +15,6 @@ import java.util.List;
  * time.
  */
 public final class RangeChunks {
-    private static final long UNKNOWN = -1;
-
     private final RangeRequest request;
     private final long revision;
     private final long count;
@@ -29,10 +27,12 @@ public final class RangeChunks {
         this.request = request;
         this.revision = txn.resolve(request.getRevision());
         this.rest = KeyRange.of(request.getKey(), request.getRangeEnd());
-        // Counting is cheap while the revision is current. Later it requires a walk through INDEX.
-        boolean countNow =
-                request.getCountOnly() || (request.getLimit() > 0 && revision == txn.revision());
-        this.count = countNow ? txn.versionsAt(revision).count(rest) : UNKNOWN;
+        this.count = countsFirst(request) ? txn.versionsAt(revision).count(rest) : 0;
+    }
+
+    /** Whether the start counts all keys of the range, which may take long. */
+    public static boolean countsFirst(RangeRequest request) {
+        return request.getCountOnly() || request.getLimit() > 0;
     }
 
     /** Whether the last chunk has been returned. */
@@ -71,12 +71,8 @@ public final class RangeChunks {
         RangeResponse.Builder response = RangeResponse.newBuilder();
         piece.forEach(version -> response.addKvs(Projection.apply(request, version)));
         if (finished) {
-            response.setMore(more).setCount(more ? total(versions) : sent);
+            response.setMore(more).setCount(more ? count : sent);
         }
         return response.build();
-    }
-
-    private long total(Versions versions) {
-        return count != UNKNOWN ? count : sent + versions.count(rest);
     }
 }

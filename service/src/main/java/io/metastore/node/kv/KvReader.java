@@ -62,7 +62,8 @@ public final class KvReader {
                 RangeResponse response =
                         answers.needsMemory(expectedBytes)
                                 ? null
-                                : answers.build(room -> respond(txn, () -> txn.range(request, room)));
+                                : answers.build(
+                                        room -> respond(txn, () -> txn.range(request, room)));
                 if (response != null) {
                     return CompletableFuture.completedFuture(response);
                 }
@@ -97,7 +98,13 @@ public final class KvReader {
     }
 
     /** Opens a range that is to be read in pieces, all at the present revision. */
-    RangeReader open(RangeRequest request, int pieceBytes) {
+    CompletionStage<RangeReader> open(RangeRequest request, int pieceBytes, Executor executor) {
+        return RangeChunks.countsFirst(request)
+                ? answers.buildLarge(room -> guard.read(() -> open(request, pieceBytes)), executor)
+                : CompletableFuture.completedFuture(open(request, pieceBytes));
+    }
+
+    private RangeReader open(RangeRequest request, int pieceBytes) {
         try (ReadTxn txn = store.read()) {
             return new RangeReader(this, txn, request, pieceBytes);
         }

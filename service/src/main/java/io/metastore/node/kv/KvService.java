@@ -124,11 +124,8 @@ public final class KvService {
                 request,
                 check -> check.range(request),
                 () ->
-                        CompletableFuture.completedFuture(
-                                new CountedPieces(
-                                        reader.open(request, limits.requestBytesMax()),
-                                        request,
-                                        caller)));
+                        reader.open(request, limits.requestBytesMax(), caller.executor())
+                                .thenApply(pieces -> new CountedPieces(pieces, request, caller)));
     }
 
     /** Fails with what the check throws. */

@@ -9,7 +9,7 @@ import io.metastore.mvcc.ReadTxn;
 /**
  * Reads a range in pieces, all at one revision. The number of keys doubles or halves with the size
  * of the previous piece, so that messages stay near the wanted size. A negative limit asks for
- * everything in one piece. Confined to one thread.
+ * everything in one piece. Used by one thread at a time.
  */
 final class RangeReader implements RangePieces {
     private static final long FIRST_KEYS = 10;

@@ -72,13 +72,16 @@ public final class ResponseBuilder {
 
     private static <T> CompletionStage<T> released(
             CompletionStage<Built<T>> response, Executor executor) {
-        return response.thenApplyAsync(
-                built -> {
-                    // From here on, the transport counts it.
-                    built.room().close();
-                    return built.answer();
-                },
-                executor);
+        // Unlike thenApplyAsync, this also moves a failure to the executor.
+        return response.whenCompleteAsync(
+                        (built, failure) -> {
+                            // From here on, the transport counts it.
+                            if (failure == null) {
+                                built.room().close();
+                            }
+                        },
+                        executor)
+                .thenApply(Built::answer);
     }
 
     /**

@@ -102,13 +102,19 @@ public final class LeaseService {
                 request.getKeys()
                         ? check -> check.readLease(request.getID())
                         : PermissionCheck::signedIn;
-        return caller.waiting(request, reads.linearizable(caller.executor(), caller.trace()))
-                .thenCompose(
-                        point ->
-                                caller.reading(
-                                        request,
-                                        permission,
-                                        () -> completedFuture(reader.timeToLive(request))));
+        Supplier<CompletionStage<LeaseTimeToLiveResponse>> read =
+                () ->
+                        caller.reading(
+                                request,
+                                permission,
+                                () -> completedFuture(reader.timeToLive(request)));
+        var upToDate =
+                caller.waiting(request, reads.linearizable(caller.executor(), caller.trace()));
+        // A lease may have any number of keys.
+        return request.getKeys()
+                ? upToDate.thenComposeAsync(point -> read.get(), reader.workers())
+                        .whenCompleteAsync((response, failure) -> {}, caller.executor())
+                : upToDate.thenCompose(point -> read.get());
     }
 
     /** Every lease, soonest expiry first. The caller must be able to read the keys of all. */
@@ -121,7 +127,7 @@ public final class LeaseService {
                                         check -> reader.ids().forEach(check::readLease),
                                         () -> completedFuture(reader.all())),
                         reader.workers())
-                .thenApplyAsync(response -> response, caller.executor());
+                .whenCompleteAsync((response, failure) -> {}, caller.executor());
     }
 
     private <T extends Message> CompletionStage<T> propose(

@@ -83,6 +83,41 @@ final class KvReaderTest {
         }
     }
 
+    @Test
+    void a_stream_with_a_limit_is_counted_by_a_worker() {
+        put("a1", 1);
+        put("a2", 1);
+        RangeRequest.Builder request =
+                RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("a"))
+                        .setRangeEnd(ByteString.copyFromUtf8("b"));
+        assertThat(reader.open(request.build(), 1000, Runnable::run)).isCompleted();
+
+        var opened = reader.open(request.setLimit(1).build(), 1000, Runnable::run);
+        assertThat(opened).isNotDone();
+
+        work.remove().run();
+        assertThat(opened.toCompletableFuture().join().next().getCount()).isEqualTo(2);
+    }
+
+    @Test
+    void the_failure_of_a_worker_reaches_the_client_on_its_event_loop() {
+        Queue<Runnable> eventLoop = new ArrayDeque<>();
+        RangeRequest future =
+                RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("a"))
+                        .setLimit(1)
+                        .setRevision(100)
+                        .build();
+
+        var opened = reader.open(future, 1000, eventLoop::add);
+        work.remove().run();
+        assertThat(opened).isNotDone();
+
+        eventLoop.remove().run();
+        assertThat(opened).isCompletedExceptionally();
+    }
+
     private KvReader reader(MvccStore store) {
         return new KvReader(
                 store,
