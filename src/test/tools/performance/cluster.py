@@ -6,6 +6,7 @@ import json
 import os
 import random
 import shutil
+import signal
 import socket
 import subprocess
 import tempfile
@@ -103,6 +104,10 @@ class Member:
             self.process.kill()
             self.process.wait()
 
+    def send(self, number: signal.Signals) -> None:
+        if self.process:
+            self.process.send_signal(number)
+
     def pid(self) -> int:
         if not self.process or self.process.poll() is not None:
             raise Failure(f"{self.name} has ended: {self.log.read_text(errors='replace')[-500:]}")
@@ -130,6 +135,7 @@ class Cluster:
         self.scheme = "https" if tls else "http"
         self.certificates = setup.scratch / "certificates" if tls else None
         self.failed = False
+        self.leader = 0
         if product != "etcd":
             self.flags += ["--storage", product]
         if self.certificates:
@@ -198,6 +204,32 @@ class Cluster:
             yield
         except Failure as failure:
             self.fail(f"{name}: {failure}")
+
+    @contextlib.contextmanager
+    def turn(self) -> Iterator[None]:
+        """Between its turns, the members are suspended. Even idle ones would disturb others, by collecting garbage."""
+        try:
+            for member in self.members:
+                member.send(signal.SIGCONT)
+            if self.leader:
+                self.restore_leader()
+            yield
+            self.leader = self.status().get("leader", 0)
+        finally:
+            for member in self.members:
+                member.send(signal.SIGSTOP)
+
+    def restore_leader(self, attempts: int = 30) -> None:
+        """The pause may have caused an election, and only the former leader has compiled a leader's code."""
+        for _ in range(attempts):
+            time.sleep(1)
+            for member in self.members:
+                member.pid()
+            with contextlib.suppress(Failure):
+                if all(self.status(endpoint).get("leader") == self.leader for endpoint in self.endpoints()):
+                    return
+                self.etcdctl("move-leader", f"{self.leader:x}", at=self.leader_first()[0])
+        raise Failure("the former leader does not lead again")
 
     def endpoints(self) -> list[str]:
         return [member.client for member in self.members]

@@ -76,15 +76,13 @@ def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[st
 
 
 def in_turn(setup: Setup, report: Report, products: Sequence[str], steps: list[Step], tls: bool = False) -> None:
-    """A machine's speed changes within minutes, so all products take a step before any takes the next. The others are idle."""
+    """A machine's speed changes within minutes, so all products take a step before any takes the next."""
     with contextlib.ExitStack() as stack:
         clusters = [stack.enter_context(Cluster(setup, report, product, FLAGS, tls)) for product in products]
         for name, step in steps:
             for cluster in clusters:
-                with cluster.part(name):
+                with cluster.part(name), cluster.turn() if len(clusters) > 1 else contextlib.nullcontext():
                     step(cluster)
-                    if len(clusters) > 1:
-                        load.rest(cluster)
 
 
 def start(cluster: Cluster, parts: set[str]) -> None:
@@ -100,9 +98,9 @@ def start(cluster: Cluster, parts: set[str]) -> None:
 
 
 def writes(setup: Setup, prefix: str, parts: set[str]) -> list[Step]:
-    """The first seconds of load also begin the warm-up for all later parts, and their lead ends it."""
+    """The first seconds of load also begin the warm-up for all later parts, and the lead of "warm" ends it."""
     timing = setup.timing
-    rest_of_warm_up = timing.warm_up - timing.cold - timing.lead
+    rest_of_warm_up = timing.warm_up - timing.cold - (timing.lead if "warm" in parts else 0)
 
     def cold(cluster: Cluster) -> None:
         cluster.add(f"{prefix}cold", load.windows(cluster, [timing.cold])[timing.cold].per_second)

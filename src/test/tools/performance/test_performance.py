@@ -1,6 +1,7 @@
 """Tests what a smoke run cannot see: the verdicts of the report, the turns of the products, and that the relay delays and breaks."""
 
 import contextlib
+import os
 import socket
 import tempfile
 import time
@@ -27,22 +28,28 @@ class CellTest(unittest.TestCase):
 
 
 class TurnsTest(unittest.TestCase):
-    def test_all_products_take_a_step_before_the_next_also_after_a_failure(self) -> None:
-        taken = []
+    def test_products_take_each_step_in_turn_and_are_suspended_in_between_also_after_a_failure(self) -> None:
+        clusters, seen = [], []
 
-        def first(cluster: Cluster) -> None:
-            taken.append(f"first {cluster.product}")
+        def start(cluster: Cluster) -> None:
+            clusters.append(cluster)
+            cluster.new_member().start(["sleep", 600], dict(os.environ))
             if cluster.product == "etcd":
                 raise Failure("broken")
 
+        def look(cluster: Cluster) -> None:
+            own = cluster.members[0].pid()
+            other = next(each for each in clusters if each is not cluster).members[0].pid()
+            os.waitid(os.P_PID, other, os.WSTOPPED | os.WNOWAIT)
+            seen.append((cluster.product, "(stopped)" in Path(f"/proc/{own}/status").read_text()))
+
         with (tempfile.TemporaryDirectory() as scratch, mock.patch.object(Report, "say"),
-              mock.patch("load.rest", lambda cluster: taken.append(f"rest {cluster.product}"))):
+              mock.patch.object(Cluster, "status", return_value={})):
             report = Report(Path(scratch, "report"), [])
-            speed.in_turn(Setup(Path(), Path(), Path(), Path(scratch), Timing()), report, ["etcd", "memory"],
-                          [("first", first), ("second", lambda cluster: taken.append(f"second {cluster.product}"))])
-        self.assertEqual(taken, ["first etcd", "first memory", "rest memory",
-                                 "second etcd", "rest etcd", "second memory", "rest memory"])
-        self.assertEqual(report.failures, ["etcd: first: broken"])
+            setup = Setup(Path(), Path(), Path(), Path(scratch), Timing())
+            speed.in_turn(setup, report, ["etcd", "memory"], [("start", start), ("look", look)])
+        self.assertEqual(seen, [("etcd", False), ("memory", False)])
+        self.assertEqual(report.failures, ["etcd: start: broken"])
 
 
 class RelayTest(unittest.TestCase):
