@@ -1,6 +1,7 @@
 """Measures MetaStore beside real etcd, and shows each goal beside its figure. Nothing else should use the machine.
 
 Without --size: the speed of three members. Each round starts a cluster of each product, and they take turns in each part.
+A round takes three quarters of an hour and 8 GiB of memory. The load is that of a Kubernetes API server.
 With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
 The exit code is 1 if a request has failed. A missed goal does not change it.
 """
@@ -40,7 +41,7 @@ def parser() -> argparse.ArgumentParser:
     add("--more", action="store_true", help="also the parts that are listed below under --more")
     add("--rounds", type=positive, default=3, metavar="N", help="measurements of which the median counts (3)")
     add("--warm-up", type=positive, metavar="SECONDS",
-        help="load after which three members count as warm (110, with --size 60); a single one gets half of it")
+        help="load before the warm figures (110); with --size, each store gets half of it (60)")
     add("--server", type=Path, default=REPOSITORY / "metastore", metavar="LAUNCHER", help="another build of MetaStore")
     add("--size", type=byte_count, help="bytes of all values, such as 4GB")
     add("--value", type=byte_count, default="4KiB", metavar="SIZE", help="with --size: bytes of a value (4KiB)")
