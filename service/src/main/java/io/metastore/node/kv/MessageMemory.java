@@ -51,7 +51,7 @@ public final class MessageMemory {
          * Once closed, it holds nothing.
          */
         public void resize(long newBytes) {
-            if (newBytes < 0) {
+            if (newBytes < 0 || newBytes > RESERVATION_BYTES_MAX) {
                 throw new IllegalArgumentException("a reservation of " + newBytes + " bytes");
             }
             if (set(newBytes) < 0 && queued) {
@@ -91,6 +91,9 @@ public final class MessageMemory {
             return more;
         }
     }
+
+    /** More than any heap, and so little that the sum of all reservations cannot overflow. */
+    private static final long RESERVATION_BYTES_MAX = 1L << 42;
 
     private record Still(Holder holder, long bytes) {}
 

@@ -167,11 +167,12 @@ final class KeyReplies {
     }
 
     private JsonReply document(int status, KeyAnswer answer, JsonContent content) {
+        long bytes = size(answer.entry()) + size(answer.previous());
         return new JsonReply(
                 status,
                 answer.revision(),
-                // The first translation loads the descriptions of all kinds.
-                kubernetes ? Long.MAX_VALUE : size(answer.entry()) + size(answer.previous()),
+                // The first translation loads the descriptions of all kinds, which takes long.
+                kubernetes ? Math.max(bytes, Exchange.BYTES_AT_ONCE_MAX + 1) : bytes,
                 content,
                 answer.entry() == null ? Map.of() : headers(answer.entry()));
     }

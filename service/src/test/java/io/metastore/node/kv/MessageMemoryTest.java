@@ -52,6 +52,15 @@ final class MessageMemoryTest {
     }
 
     @Test
+    void an_impossible_reservation_fails_alone() {
+        memory.open().resize(100);
+
+        assertThatThrownBy(() -> memory.open().resize(Long.MAX_VALUE))
+                .isInstanceOf(IllegalArgumentException.class);
+        assertThat(memory.usedBytes()).isEqualTo(100);
+    }
+
+    @Test
     void the_memory_in_use_is_the_sum_of_the_open_reservations() {
         MessageMemory.Reservation kept = memory.open();
         MessageMemory.Reservation closed = memory.open();
