@@ -50,10 +50,7 @@ final class PageCountsTest {
     @Test
     void a_list_reads_each_key_a_few_times_although_its_pages_go_to_different_members() {
         int keys = 5000;
-        for (int i = 0; i < keys; i++) {
-            fixture.put(key(i), "value");
-        }
-        RangeRequest.Builder request = all().setLimit(50).setRevision(fixture.store.revision());
+        RangeRequest.Builder request = firstPageOf(keys);
 
         for (int first = 0; first < keys; first += 50) {
             RangeResponse page = page(first % members.size(), request);
@@ -68,10 +65,7 @@ final class PageCountsTest {
     @Test
     void two_lists_of_one_revision_each_continue_from_their_own_page() {
         int keys = 5000;
-        for (int i = 0; i < keys; i++) {
-            fixture.put(key(i), "value");
-        }
-        RangeRequest.Builder request = all().setLimit(50).setRevision(fixture.store.revision());
+        RangeRequest.Builder request = firstPageOf(keys);
         fixture.put("later", "value");
 
         for (int first = 0; first < keys / 2; first += 50) {
@@ -82,6 +76,14 @@ final class PageCountsTest {
         }
 
         assertThat(rowsRead).isBetween((long) keys, 4L * keys);
+    }
+
+    /** Writes that many keys, and returns a request for 50 of them at the resulting revision. */
+    private RangeRequest.Builder firstPageOf(int keys) {
+        for (int i = 0; i < keys; i++) {
+            fixture.put(key(i), "value");
+        }
+        return all().setLimit(50).setRevision(fixture.store.revision());
     }
 
     private static String key(int number) {

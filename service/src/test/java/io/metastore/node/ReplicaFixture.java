@@ -23,6 +23,7 @@ import io.metastore.mvcc.ReadTxn;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.LeaseClock;
+import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.ProposalLimits;
 import io.metastore.node.replication.Proposals;
 import io.metastore.node.runtime.CorruptionGuard;
@@ -146,6 +147,11 @@ public final class ReplicaFixture {
         try (ReadTxn txn = store.read()) {
             return txn.metadata(ByteString.copyFromUtf8(key)) != null;
         }
+    }
+
+    public LinearizableReads reads(long timeoutMillis) {
+        return new LinearizableReads(
+                consensus, leadership, timer.scheduler(), stats, timeoutMillis, 100);
     }
 
     public static Command put(String key, long lease) {

@@ -56,14 +56,7 @@ final class BrowseFixture {
         member.consensus.soleVoter = true;
         var memory = new MessageMemory(64 << 20, TIMEOUT_MILLIS, 3_000, member.timer::nanoTime);
         var guard = new CorruptionGuard(cause -> {});
-        var reads =
-                new LinearizableReads(
-                        member.consensus,
-                        member.leadership,
-                        member.timer.scheduler(),
-                        member.stats,
-                        TIMEOUT_MILLIS,
-                        100);
+        var reads = member.reads(TIMEOUT_MILLIS);
         var limits = new KvLimits(REQUEST_BYTES_MAX, TXN_OPS_MAX);
         service =
                 new BrowseService(

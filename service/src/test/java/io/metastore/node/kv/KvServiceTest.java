@@ -88,13 +88,7 @@ final class KvServiceTest {
     }
 
     private LinearizableReads reads() {
-        return new LinearizableReads(
-                member.consensus,
-                member.leadership,
-                member.timer.scheduler(),
-                member.stats,
-                7_000,
-                100);
+        return member.reads(7_000);
     }
 
     private KvService service() {

@@ -2,12 +2,9 @@ package io.metastore.node.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
-import io.metastore.command.Command;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.access.Caller;
-import io.metastore.node.replication.LinearizableReads;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
@@ -21,21 +18,11 @@ final class LeaseServiceTest {
     void the_keys_of_a_lease_are_read_by_a_worker_and_its_time_alone_is_not() {
         member.consensus.soleVoter = true;
         member.lead(1);
-        member.carryOut(
-                Command.newBuilder()
-                        .setLeaseGrant(LeaseGrantRequest.newBuilder().setID(7).setTTL(60))
-                        .build());
+        member.carryOut(ReplicaFixture.grant(7, 60));
         var reader =
                 new LeaseReader(
                         member.engine, member.leases, member.clock, member.headers, work::add);
-        var reads =
-                new LinearizableReads(
-                        member.consensus,
-                        member.leadership,
-                        member.timer.scheduler(),
-                        member.stats,
-                        7_000,
-                        100);
+        var reads = member.reads(7_000);
         var leases =
                 new LeaseService(
                         reader, new LeaseGrants(2, () -> 1), member.proposals, reads, null);

@@ -31,7 +31,6 @@ import io.metastore.node.kv.ResponseBuilder;
 import io.metastore.node.lease.LeaseGrants;
 import io.metastore.node.lease.LeaseReader;
 import io.metastore.node.lease.LeaseService;
-import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.runtime.CorruptionGuard;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -61,14 +60,7 @@ final class LockFixture {
         member.lead(1);
         var memory = new MessageMemory(1 << 20, TIMEOUT_MILLIS, 3_000, member.timer::nanoTime);
         var responses = new ResponseBuilder(memory, Runnable::run);
-        var reads =
-                new LinearizableReads(
-                        member.consensus,
-                        member.leadership,
-                        member.timer.scheduler(),
-                        member.stats,
-                        TIMEOUT_MILLIS,
-                        100);
+        var reads = member.reads(TIMEOUT_MILLIS);
         var space = space();
         leases =
                 new LeaseService(
