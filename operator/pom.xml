@@ -17,6 +17,8 @@
     <jib.skip>false</jib.skip>
     <!-- The tests that need a Kubernetes run with the profile kubernetes. -->
     <operator.skipITs>true</operator.skipITs>
+    <!-- Those without a tag; -De2e.tags selects others. -->
+    <e2e.tags>none()</e2e.tags>
     <kube.programs />
     <etcd.binary />
     <quarkus-operator-sdk.version>7.7.3</quarkus-operator-sdk.version>
@@ -123,6 +125,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <skipITs>${operator.skipITs}</skipITs>
+          <groups>${e2e.tags}</groups>
           <systemPropertyVariables>
             <tests.full>${tests.full}</tests.full>
             <kube.programs>${kube.programs}</kube.programs>

@@ -389,6 +389,18 @@
 
   <profiles>
     <profile>
+      <!-- Whoever selects end-to-end tests by their tags wants no test that starts Quarkus here. -->
+      <id>by-tags</id>
+      <activation>
+        <property>
+          <name>e2e.tags</name>
+        </property>
+      </activation>
+      <properties>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
+    <profile>
       <!-- Benchmarks in the place of the tests; src/test/README.md has the commands. -->
       <id>benchmarks</id>
       <properties>

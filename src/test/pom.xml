@@ -85,6 +85,10 @@
     <e2e.without.release>release</e2e.without.release>
     <!-- These need only a JDK, but more time than a standard run has. -->
     <e2e.without.operations>operations</e2e.without.operations>
+    <e2e.without.long>long,stored-data</e2e.without.long>
+    <!-- All that a standard run leaves out. The last two need root. -->
+    <e2e.without>${e2e.without.small-disk},${e2e.without.faults},${e2e.without.s3},${e2e.without.examples},${e2e.without.release},${e2e.without.operations},${e2e.without.long},sick-member,power-loss</e2e.without>
+    <e2e.tags />
   </properties>
 
   <build>
@@ -119,7 +123,8 @@
             <e2e.logs>${project.build.directory}/e2e-logs</e2e.logs>
             <io.netty.noUnsafe>true</io.netty.noUnsafe>
           </systemPropertyVariables>
-          <excludedGroups>${e2e.without.small-disk},${e2e.without.faults},${e2e.without.s3},${e2e.without.examples},${e2e.without.release},${e2e.without.operations}</excludedGroups>
+          <groups>${e2e.tags}</groups>
+          <excludedGroups>${e2e.without}</excludedGroups>
           <properties>
             <configurationParameters>
               junit.jupiter.execution.parallel.enabled = true
@@ -149,6 +154,30 @@
 
   <profiles>
     <profile>
+      <!-- Only the scenarios that have one of some tags, as .ci selects them: -De2e.tags=long,s3 -->
+      <id>by-tags</id>
+      <activation>
+        <property>
+          <name>e2e.tags</name>
+        </property>
+      </activation>
+      <properties>
+        <e2e.without>none</e2e.without>
+      </properties>
+    </profile>
+    <profile>
+      <!-- A scenario that is named runs whatever its tags are: -Dit.test=GrowthIT -->
+      <id>by-name</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <e2e.without>none</e2e.without>
+      </properties>
+    </profile>
+    <profile>
       <!-- The programs in examples/, which need curl: -Pexamples -->
       <id>examples</id>
       <properties>
@@ -166,6 +195,7 @@
       <!-- A full run has them, too. The parent's profile of this name has the amounts. -->
       <id>full</id>
       <properties>
+        <e2e.without.long>none</e2e.without.long>
         <e2e.without.operations>none</e2e.without.operations>
       </properties>
     </profile>

@@ -14,6 +14,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.metastore.connection.ClientPipeline;
@@ -25,6 +26,7 @@ import io.vertx.ext.web.Route;
 
 /** The structure of the service, as docs/ARCHITECTURE.md draws it. */
 @AnalyzeClasses(packages = "io.metastore", importOptions = DoNotIncludeTests.class)
+@ArchTag("any-java")
 final class ArchitectureTest {
     @ArchTest
     static final ArchRule arrows_point_down =

@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.ArrayDeque;
@@ -20,6 +21,7 @@ import java.util.TreeSet;
 
 /** The structure of the commands, and their class path. */
 @AnalyzeClasses(packages = "io.metastore", importOptions = DoNotIncludeTests.class)
+@ArchTag("any-java")
 final class ArchitectureTest {
     @ArchTest
     static final ArchRule tools_know_nothing_of_the_bench =

@@ -14,10 +14,12 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("any-java")
 class KeyRangesTest {
     /** All keys of up to three letters, which is more than any bound below can tell apart. */
     private static final List<ByteString> KEYS = keys("", 3);

@@ -16,9 +16,11 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("any-java")
 final class BoltDamageTest {
     private static final int PAGE = BoltWriter.PAGE_BYTES;
     private static final Duration PATIENCE = Duration.ofSeconds(120);

@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A switch from etcd, while things go wrong. {@code --from} names only its first member. */
+@Tag("any-java")
 final class EtcdSwitchTest {
     @TempDir private Path directory;
 

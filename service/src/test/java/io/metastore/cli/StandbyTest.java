@@ -24,10 +24,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of a standby, with real members. */
+@Tag("any-java")
 final class StandbyTest {
     @TempDir private Path directory;
 

@@ -2,7 +2,6 @@ package io.metastore.datadir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.metastore.command.DataOwner;
 import io.metastore.member.Identity;
@@ -14,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class StartDirectoryTest {
@@ -77,9 +78,9 @@ class StartDirectoryTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void on_a_volume_the_new_directory_stays_there() {
         Path volume = Path.of("/dev/shm");
-        assumeThat(volume).isDirectory();
         assertThat(new Conversion(List.of()).advice(volume, volume.resolve("member")))
                 .contains("metastore snapshot restore /dev/shm --data-dir /dev/shm/metastore\n");
     }

@@ -23,10 +23,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random work on the store and on {@link HistoryModel}; every answer must be the same. */
+@Tag("any-java")
 final class MvccModelTest {
     private static final int SEEDS = 200;
     private static final int STEPS = 120;

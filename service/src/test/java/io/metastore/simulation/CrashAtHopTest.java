@@ -8,12 +8,14 @@ import io.metastore.simulation.CrashAtHop.Victim;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A member crashes after every hop there is, as leader, as follower and while it catches up.
  * Without {@code -Pfull}, one such crash after each hop is enough.
  */
+@Tag("any-java")
 class CrashAtHopTest {
     private static final long SEED = 1;
     private static final List<Integer> OCCASIONS = Seeds.areMany() ? List.of(1, 3) : List.of(1);

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.metastore.simulation.raft.Bugs;
 import io.metastore.simulation.raft.Bugs.Bug;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The simulation finds what it is there for. */
+@Tag("any-java")
 class PlantedBugsTest {
     private static final int SEEDS_MAX = 200;
 

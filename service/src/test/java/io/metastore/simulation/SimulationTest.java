@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Many lives of a cluster, each from a seed. {@code -Dsimulation.seeds=N} asks for more of them,
  * {@code -Dsimulation.seed=S} for one, and a failure names its seed and tells the last steps.
  */
+@Tag("any-java")
 class SimulationTest {
     private static final int SEEDS = Integer.getInteger("simulation.seeds", 100);
     private static final long SEED = Long.getLong("simulation.seed", -1);

@@ -23,10 +23,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three members with {@code --auto-repair}. {@link DivergenceIT} has the one with a lost vote. */
 @OnCluster(members = 3, storages = Storage.MEMORY, products = Product.METASTORE)
+@Tag("long")
 final class DivergenceRepairIT {
     private static final String COMPARE = "--corrupt-check-time=1s";
     private static final Duration PAUSE_MAX = Duration.ofSeconds(10);

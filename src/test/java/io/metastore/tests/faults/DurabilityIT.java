@@ -9,6 +9,7 @@ import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
  * {@code -De2e.seed=S} repeats a run.
  */
 @OnCluster(storages = {Storage.MEMORY, Storage.MIXED})
+@Tag("java-25")
 final class DurabilityIT {
     private static final int ROUNDS = Integer.getInteger("e2e.rounds", 2);
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());

@@ -12,6 +12,7 @@ import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * -De2e.rounds=N} sets the number of rounds, and {@code -De2e.seed=S} repeats a run.
  */
 @OnCluster(products = Product.METASTORE, storages = Storage.MIXED)
+@Tag("long")
 final class EngineKillIT {
     private static final int ROUNDS = Integer.getInteger("e2e.rounds", 2);
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());

@@ -12,6 +12,7 @@ import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @OnCluster(
         members = 3,
         storages = {Storage.MEMORY, Storage.MIXED})
+@Tag("long")
 final class FailoverIT {
     private static final int KILLS = Integer.getInteger("e2e.rounds", 2);
     private static final int KILLS_MAX = KILLS + 4;

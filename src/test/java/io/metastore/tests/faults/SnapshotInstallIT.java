@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
         members = 3,
         products = Product.METASTORE,
         storages = {Storage.MEMORY, Storage.MIXED})
+@Tag("long")
 final class SnapshotInstallIT {
     private static final int KILLS = Integer.getInteger("e2e.rounds", 2);
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());

@@ -13,10 +13,12 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The JSON gateway. */
 @OnCluster
+@Tag("java-25")
 final class GatewayIT {
     private final Cluster cluster;
     private final Http http;

@@ -34,10 +34,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** jetcd with all members as its endpoints. */
 @OnCluster
+@Tag("java-25")
 final class JetcdIT {
     private static final Duration MAX = Duration.ofSeconds(60);
 

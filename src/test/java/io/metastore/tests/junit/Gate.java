@@ -20,33 +20,20 @@ final class Gate {
     /** Both engines, a single member, and three members with different engines. */
     private static final List<Setup> USUAL = List.of(MEMORY_X1, MIXED_X3);
 
-    /**
-     * Scenarios that start many members, with the clusters that find most problems. Those with none
-     * run only with {@code -Pfull}; src/test/README.md says what covers them here.
-     */
+    /** Scenarios that start many members, with the clusters that find most problems. */
     private static final Map<String, List<Setup>> CHOSEN =
             Map.ofEntries(
                     entry("BackupIT", List.of(ROCKSDB_X1)),
-                    entry("BenchIT", List.of()),
-                    entry("DivergenceRepairIT", List.of()),
                     entry("DurabilityIT", List.of(MIXED_X3)),
-                    entry("EngineKillIT", List.of()),
-                    entry("FailoverIT", List.of()),
                     entry("FullDiskIT", List.of(MEMORY_X1, ROCKSDB_X1)),
-                    entry("GrowthIT", List.of()),
-                    entry("LeaseRestartIT", List.of()),
-                    entry("ManyLeasesIT", List.of()),
                     entry("MembershipIT", List.of(ROCKSDB_X1)),
-                    entry("RepairIT", List.of()),
-                    entry("SnapshotIT", List.of(MIXED_X3)),
-                    entry("SnapshotInstallIT", List.of()),
-                    entry("StoredDataIT", List.of()));
+                    entry("SnapshotIT", List.of(MIXED_X3)));
 
     private Gate() {}
 
     /**
-     * Selects from the clusters that a scenario names. If there is no rule for it, returns all.
-     * Real etcd gets the same number of members.
+     * Selects from the clusters that a scenario names. If none is among the chosen, returns all:
+     * only a tag keeps a scenario out of a run. Real etcd gets the same number of members.
      */
     static List<Setup> of(String scenario, List<Setup> named) {
         List<Setup> chosen = CHOSEN.getOrDefault(scenario, USUAL);
@@ -54,7 +41,7 @@ final class Gate {
                 named.stream()
                         .filter(setup -> chosen.stream().anyMatch(other -> isLike(other, setup)))
                         .toList();
-        return picked.isEmpty() && !chosen.isEmpty() ? named : picked;
+        return picked.isEmpty() ? named : picked;
     }
 
     private static boolean isLike(Setup chosen, Setup setup) {

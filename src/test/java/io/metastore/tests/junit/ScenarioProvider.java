@@ -4,6 +4,7 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Setup;
 import io.metastore.tests.cluster.Storage;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ClassTemplateInvocationContext;
@@ -18,9 +19,12 @@ final class ScenarioProvider implements ClassTemplateInvocationContextProvider {
         return true;
     }
 
+    /** A scenario without a cluster fails, unless the run is for other products or storages. */
     @Override
     public boolean mayReturnZeroClassTemplateInvocationContexts(ExtensionContext context) {
-        return true;
+        OnCluster wanted = context.getRequiredTestClass().getAnnotation(OnCluster.class);
+        return !Storage.isLeftToGate()
+                || Collections.disjoint(Product.selected(), Arrays.asList(wanted.products()));
     }
 
     @Override

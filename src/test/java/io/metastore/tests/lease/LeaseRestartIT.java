@@ -15,6 +15,7 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * TTL, so this test only applies to MetaStore.
  */
 @OnCluster(products = Product.METASTORE, storages = Storage.MIXED)
+@Tag("long")
 final class LeaseRestartIT {
     private static final long TTL_SECONDS = 300;
     private static final long BRIEF_SECONDS = 10;

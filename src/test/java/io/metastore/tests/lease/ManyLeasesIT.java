@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  * leases are granted, outlive their leader and expire. {@code -De2e.leases=N} sets their number.
  */
 @OnCluster(members = 3, products = Product.METASTORE, storages = Storage.MIXED)
+@Tag("long")
 final class ManyLeasesIT {
     private static final int LEASES = Integer.getInteger("e2e.leases", 20_000);
     private static final int PUTS_EACH_PHASE = 20;

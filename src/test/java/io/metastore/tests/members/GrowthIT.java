@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * the member that remains. The members alternate between the storage engines.
  */
 @OnCluster(members = 1, storages = Storage.ROCKSDB)
+@Tag("long")
 final class GrowthIT {
     private static final int MEMBERS_MAX = 7;
     private static final int WRITES = 20;

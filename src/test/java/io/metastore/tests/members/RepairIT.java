@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @OnCluster(
         members = 3,
         storages = {Storage.MEMORY, Storage.MIXED})
+@Tag("long")
 final class RepairIT {
     private static final int KEYS = 300;
     private static final Duration CATCH_UP_MAX = Duration.ofSeconds(60);

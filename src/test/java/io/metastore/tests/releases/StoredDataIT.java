@@ -15,12 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** This build opens what each release has stored, and returns what that release has returned. */
 @OnCluster(members = 1, products = Product.METASTORE, storages = Storage.MEMORY)
+@Tag("stored-data")
 final class StoredDataIT {
     private final Launcher launcher;
 

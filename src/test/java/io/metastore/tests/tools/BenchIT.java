@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** All kinds of load, for a short time. */
 @OnCluster(members = 3, storages = Storage.MIXED)
+@Tag("long")
 final class BenchIT {
     private static final Duration FIRST_SECOND_MAX = Duration.ofSeconds(30);
 

@@ -43,6 +43,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.Test;
  * own responses after each revision are the model for the restores.
  */
 @OnCluster(members = 1, storages = Storage.MEMORY)
+@Tag("older-etcd")
 final class ContinuousBackupIT {
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());
     private static final int KILLS = Boolean.getBoolean("tests.full") ? 10 : 1;

@@ -19,10 +19,12 @@ import io.metastore.tests.client.WatchStream;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.junit.OnCluster;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Live and replayed events, with and without filters and previous values. */
 @OnCluster
+@Tag("java-25")
 final class WatchEventsIT {
     private final Client client;
 

@@ -9,16 +9,16 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * A cluster whose certificates come from cert-manager. Its real controllers run beside the packaged
- * operator. Started by {@code src/test/kube/cert-manager.sh}.
+ * operator. Started by {@code .ci/long cert-manager}.
  */
-@EnabledIfSystemProperty(named = CertManager.DIRECTORY, matches = ".+")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("cert-manager")
 final class CertManagerIT {
     private static final String NAME = "company";
     private static final int SIZE = 1;

@@ -9,11 +9,13 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The planner on a simulated cluster, with faults and crashes between any two steps. */
+@Tag("any-java")
 final class ConvergenceTest {
     private static final int ROUNDS_MAX = 600;
     private static final int EVENTS = 12;

@@ -9,9 +9,11 @@ import io.metastore.operator.member.MemberDuties;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The zones of nodes become the priorities of members. */
+@Tag("any-java")
 final class LeaderZonesTest extends ReconcilerFixture {
     @BeforeEach
     void place() {

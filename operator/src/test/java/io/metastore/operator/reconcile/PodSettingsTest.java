@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which changes of a specification reach the members without a restart. */
+@Tag("any-java")
 final class PodSettingsTest extends ReconcilerFixture {
     private List<String> before = List.of();
 

@@ -6,9 +6,11 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.metastore.operator.manifest.MemberProperties;
 import io.metastore.operator.member.MemberDuties;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the operator does and says about members that repair themselves. */
+@Tag("any-java")
 final class RepairsTest extends ReconcilerFixture {
     private void run(boolean canRepair) {
         members.duties = new MemberDuties(Set.of(), canRepair, "", true);

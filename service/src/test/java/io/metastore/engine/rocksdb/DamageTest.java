@@ -15,12 +15,14 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A damaged file is reported with its name, or does no harm; wrong rows are never read. */
+@Tag("any-java")
 class DamageTest {
     private static final int FLIPS_PER_FILE = Seeds.areMany() ? 6 : 2;
     private static final String DATABASE = "generation-2";

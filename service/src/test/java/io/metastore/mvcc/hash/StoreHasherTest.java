@@ -20,10 +20,12 @@ import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("any-java")
 final class StoreHasherTest {
     private final StoreFixture fixture = new StoreFixture();
     private final StoreHasher hasher = fixture.store.hasher();
