@@ -95,3 +95,28 @@ test('the last 15 minutes are two clicks away, and begin with what compaction ha
   await page.getByRole('button', {name: 'Watch'}).click();
   await page.getByText('1 change', {exact: true}).waitFor();
 });
+
+test('busy keys hide no deletion, and a filter finds what the page has not kept', async t => {
+  const {page, store, open} = await openConsole(t);
+  const revision = await store.put('/busy/config', 'precious');
+  await store.del('/busy/config');
+  const leases = Array.from({length: 50}, (_, at) => `/busy/lease-${at}`);
+  for (let turn = 0; turn < 22; turn++) await store.putAll(leases);
+  await open('changes', null, `?prefix64=${Buffer.from('/busy/').toString('base64url')}&from=${revision}`);
+  await page.getByText('1,102 changes').waitFor();
+  assert.equal(await page.locator('.change').count(), 51);
+  assert.match(await rows(page, '/busy/lease-49').innerText(), /22 times/);
+  await page.getByRole('button', {name: 'Export the last 1,000'}).waitFor();
+  await rows(page, '/busy/config').click();
+  await page.locator('.diff .removed', {hasText: 'precious'}).waitFor();
+
+  await page.getByLabel('Types of changes').selectOption('delete');
+  await page.getByText('1 change', {exact: true}).waitFor();
+  assert.match(await page.locator('.change').innerText(), /Deleted\s+\/busy\/config/);
+  await page.getByLabel('Filter by name').fill('lease');
+  await page.getByText('No change matches the filter.').waitFor();
+
+  await store.compact(revision + 1);
+  await page.getByLabel('Filter by name').fill('config');
+  await page.getByText(/Compaction has removed the changes before revision/).waitFor();
+});

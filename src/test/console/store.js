@@ -40,6 +40,13 @@ export class Store {
     await this.#send(`/kv?key64=${base64(key)}`, {method: 'DELETE'});
   }
 
+  /** Writes keys with the same value, a hundred in each revision. */
+  async putAll(keys, value = 'x') {
+    for (let at = 0; at < keys.length; at += 100) {
+      await this.post('/api/v1/batch', {operations: keys.slice(at, at + 100).map(key => ({op: 'put', key, value}))});
+    }
+  }
+
   async compact(revision) {
     await this.post('/api/v1/compaction', {revision});
   }

@@ -13,7 +13,8 @@ const PAUSE_MAX_MILLIS = 10_000;
 /** Reasons that another try does not change. */
 const FINAL = ['COMPACTED', 'PERMISSION_DENIED', 'INVALID_ARGUMENT', 'LEARNER'];
 
-/** @type {Set<{bounds: object[], next: number, prevKv: boolean, values: boolean, onChange: Function, onEnd?: Function}>} */
+/** @type {Set<{bounds: object[], next: number, prevKv: boolean, values: boolean, onChange: Function,
+ *   onProgress?: Function, onEnd?: Function}>} */
 const watchers = new Set();
 let connection = new AbortController();
 let starting = 0;
@@ -27,13 +28,15 @@ let opened = 0;
  * @param {({key: any}|{prefix: any}|{start: any, end: any})[]} ranges text or bytes
  * @param {{startRevision?: number, prevKv?: boolean, values?: boolean,
  *   onChange: (change: {revision: number, events: object[], past: boolean}) => void,
- *   onEnd?: (problem: Problem) => void}} options onEnd tells why there will be no more changes;
+ *   onProgress?: (next: number, opened: number) => void,
+ *   onEnd?: (problem: Problem) => void}} options onProgress tells the first revision that has not come, and the
+ *   last one of the past. onEnd tells why there will be no more changes;
  *   with the code COMPACTED, read the keys again and watch from there
  * @returns {() => void}
  */
-export function watch(ranges, {startRevision = 0, prevKv = false, values = true, onChange, onEnd}) {
+export function watch(ranges, {startRevision = 0, prevKv = false, values = true, onChange, onProgress, onEnd}) {
   const watcher = {
-    bounds: ranges.map(boundsOf), next: startRevision, prevKv, values, onChange, onEnd,
+    bounds: ranges.map(boundsOf), next: startRevision, prevKv, values, onChange, onProgress, onEnd,
   };
   watchers.add(watcher);
   restart();
@@ -82,7 +85,10 @@ function request() {
 /** Watchers without a start begin behind the revision at which the stream was opened. */
 function begin(revision) {
   opened = revision;
-  for (const watcher of watchers) watcher.next ||= revision + 1;
+  for (const watcher of watchers) {
+    watcher.next ||= revision + 1;
+    watcher.onProgress?.(watcher.next, opened);
+  }
 }
 
 function receive({event, id, data}) {
@@ -95,6 +101,7 @@ function receive({event, id, data}) {
     // Only the last part of a revision has an id.
     if (id) watcher.next = data.revision + 1;
     if (events.length > 0) watcher.onChange({revision: data.revision, events, past: data.revision <= opened});
+    if (id) watcher.onProgress?.(watcher.next, opened);
   }
 }
 

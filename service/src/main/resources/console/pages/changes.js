@@ -10,7 +10,7 @@ import {useShortcuts} from '../parts/shortcuts.js';
 import {Empty, State, useResource} from '../parts/state.js';
 import {link} from '../routes.js';
 import {argument} from './keys/place.js';
-import {Filters, matches} from './changes/filters.js';
+import {Filters} from './changes/filters.js';
 import {ChangeList} from './changes/list.js';
 import {RangeForm} from './changes/range-form.js';
 import {Periods, firstRevision} from './changes/since.js';
@@ -34,37 +34,43 @@ function Since({range, since}) {
 }
 
 function Log({range, from, since, cut}) {
-  const log = useLog(range, from);
   const [filter, setFilter] = useState({type: 'all', text: ''});
-  const [name] = Object.values(range);
-  const shown = log.changes.filter(({event}) => matches(event, filter));
+  const log = useLog(range, from, filter);
+  const {rows, changes, total} = log;
   useShortcuts({back: () => history.back()});
   const write = () => save(
-    shown.toReversed().map(({revision, event}) => `${JSON.stringify({revision, ...event})}\n`).join(''),
-    'changes.jsonl');
+    changes.map(({revision, event}) => `${JSON.stringify({revision, ...event})}\n`).join(''), 'changes.jsonl');
+  const compactedBefore = log.compactedBefore || (cut && from);
   return html`
     <${Heading} title=${t('page.changes')}>
       <${Button} icon=${log.paused ? 'play' : 'pause'} onClick=${() => log.pause(!log.paused)}>
         ${t(log.paused ? 'changes.resume' : 'changes.pause')}<//>
-      <${Button} icon="download" disabled=${shown.length === 0} onClick=${write}>${t('changes.export')}<//>
+      <${Button} icon="download" disabled=${total === 0 || log.reading} onClick=${write}>
+        ${changes.length < total ? t('changes.exportLast', {count: changes.length}) : t('changes.export')}<//>
     <//>
     <${RangeForm} range=${range} from=${from} since=${since} />
     <${Periods} range=${range} since=${since} />
-    ${cut && html`<${Notice} title=${t('changes.cut', {revision: from})} />`}
+    ${compactedBefore > 0 && html`<${Notice} title=${t('changes.cut', {revision: compactedBefore})} />`}
+    ${log.droppedUpTo > 0 && html`<${Notice} tone="warn"
+      title=${t('changes.dropped', {count: rows.length, revision: log.droppedUpTo})}><p>${t('changes.droppedHint')}</p><//>`}
     <div class="list-status">
       <${Filters} filter=${filter} onChange=${setFilter} />
-      <span role="status">${t('changes.total', {count: log.total})}</span>
-      ${log.total > 0 && html`<${Button} kind="quiet" onClick=${log.clear}>${t('changes.clear')}<//>`}
+      <span role="status">${t(log.reading ? 'changes.soFar' : 'changes.total', {count: total})}</span>
+      ${total > 0 && html`<${Button} kind="quiet" onClick=${log.clear}>${t('changes.clear')}<//>`}
       <${AsCommand} commands=${commandsOf(range, from)} />
     </div>
     ${log.problem && html`<${ProblemNotice} problem=${log.problem}
       revisionLink=${revision => link('changes', {...range, from: revision})} />`}
-    ${shown.length > 0 && html`<${ChangeList} changes=${shown} />`}
-    ${shown.length === 0 && !log.problem && html`<${Empty} late=${from > 0}
-      title=${t(log.total > 0 ? 'changes.noMatch' : from > 0 ? 'changes.noneSince' : 'changes.waiting')}>
-      <p class="quiet">${log.total === 0
-        && (name.length ? t('changes.hint', {name: nameText(name)}) : t('changes.hintAll'))}</p>
-    <//>`}`;
+    ${total > 0 && html`<${ChangeList} rows=${rows} first=${log.first} />`}
+    ${total === 0 && !log.problem && !log.reading && html`<${Nothing} range=${range} from=${from} filtered=${log.filtered} />`}`;
+}
+
+function Nothing({range, from, filtered}) {
+  if (filtered) return html`<${Empty} title=${t('changes.noMatch')} />`;
+  const [name] = Object.values(range);
+  return html`<${Empty} title=${t(from > 0 ? 'changes.noneSince' : 'changes.waiting')}>
+    <p class="quiet">${name.length ? t('changes.hint', {name: nameText(name)}) : t('changes.hintAll')}</p>
+  <//>`;
 }
 
 function commandsOf(range, from) {

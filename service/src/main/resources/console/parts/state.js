@@ -105,10 +105,10 @@ function Skeleton() {
 /**
  * What would be here, and how to make one.
  *
- * @param {{title: string, action?: any, late?: boolean, children?: any}} props late if something may still come soon
+ * @param {{title: string, action?: any, children?: any}} props
  */
-export function Empty({title, action, late, children}) {
-  return html`<div class=${late ? 'empty late' : 'empty'}><h2>${title}</h2>${children}${action}</div>`;
+export function Empty({title, action, children}) {
+  return html`<div class="empty"><h2>${title}</h2>${children}${action}</div>`;
 }
 
 export {Notice};

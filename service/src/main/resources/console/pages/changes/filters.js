@@ -13,7 +13,7 @@ import {nameText} from '../../parts/key-name.js';
 export const matches = (event, {type, text}) =>
   (type === 'all' || type === event.type) && (!text || nameText(fromEntry(event)).includes(text));
 
-/** Chooses which of the collected changes to show. */
+/** Chooses which changes to show. */
 export function Filters({filter, onChange}) {
   const options = ['all', 'put', 'delete'].map(value => ({value, text: t(`changes.type.${value}`)}));
   return html`

@@ -13,18 +13,19 @@ import {comparable, readVersion} from '../key/versions.js';
 /** More rows appear on request: the newest are on top. */
 const ROWS = 100;
 
-/** @param {{changes: {id: number, revision: number, at: number, event: object}[]}} props */
-export function ChangeList({changes}) {
-  const [rows, setRows] = useState(ROWS);
+/** @param {{rows: import('./change-log.js').Row[], first: number}} props the rows count from the revision `first` on */
+export function ChangeList({rows, first}) {
+  const [shown, setShown] = useState(ROWS);
   return html`<ol class="changes" aria-label=${t('page.changes')}>
-    ${changes.slice(0, rows).map(change => html`<${Change} key=${change.id} ...${change} />`)}
+    ${rows.slice(0, shown).map(row => html`<${Change} key=${row.id} row=${row} first=${first} />`)}
   </ol>
-  ${changes.length > rows && html`<${Button} onClick=${() => setRows(rows + ROWS)}>
-    ${t('changes.older')}<//>`}`;
+  ${rows.length > shown && html`<${Button} onClick=${() => setShown(shown + ROWS)}>
+    ${t('changes.older', {count: rows.length - shown})}<//>`}`;
 }
 
-/** A change that shows its difference when it is opened. */
-function Change({revision, at, event}) {
+/** The last change of a key, which shows its difference when it is opened. */
+function Change({row: {last, count, deletions}, first}) {
+  const {revision, at, event} = last;
   const [open, setOpen] = useState(false);
   const made = useTime(at > 0 ? 0 : revision);
   const time = at || (made ? Date.parse(made) : 0);
@@ -34,13 +35,15 @@ function Change({revision, at, event}) {
   return html`<li>
     <button type="button" class="change" aria-expanded=${open} onClick=${() => setOpen(!open)}>
       <${Badge} tone=${tone}>${t(`changes.${kind}`)}<//>
-      <${KeyName} bytes=${key} />
+      <span class="what"><${KeyName} bytes=${key} />${count > 1 && html`${' '}<span class="quiet count">
+        ${t('changes.times', {count})}${deletions > 0 && ` · ${t('changes.deletions', {count: deletions})}`}</span>`}</span>
       <span class="quiet time" title=${time ? timeText(time) : undefined}>${time > 0 && clock(time)}</span>
       <span class="numeric">${number(revision)}</span>
     </button>
     ${open && html`<div class="change-details">
-      <${Details} event=${event} keyBytes=${key} />
-      <a href=${link('key', {key})}>${t('changes.open')}</a>
+      <${Details} key=${revision} change=${last} keyBytes=${key} />
+      <p class="row"><a href=${link('key', {key})}>${t('changes.open')}</a>
+        ${count > 1 && html`<a href=${link('changes', {key, from: first})}>${t('changes.each')}</a>`}</p>
     </div>`}
   </li>`;
 }
@@ -49,19 +52,23 @@ function Change({revision, at, event}) {
 const clock = at => new Intl.DateTimeFormat(language,
   new Date(at).toDateString() === new Date().toDateString() ? {timeStyle: 'medium'} : {dateStyle: 'medium'}).format(at);
 
-function Details({event, keyBytes}) {
+function Details({change: {event, revision, bare}, keyBytes}) {
   const after = fromEntry(event, 'value');
   const before = event.prev ? fromEntry(event.prev, 'value') : new Uint8Array();
-  if (isKubernetes(after) || isKubernetes(before)) {
-    return html`<${KubernetesDetails} event=${event} keyBytes=${keyBytes} />`;
-  }
-  return html`<${Difference} before=${before} after=${after} />`;
+  const unknown = !event.prev && event.version !== 1;
+  return html`
+    ${unknown && html`<p class="quiet">${t('parts.noEarlier')}</p>`}
+    ${bare || isKubernetes(after) || isKubernetes(before)
+      ? html`<${StoredDetails} event=${event} revision=${revision} keyBytes=${keyBytes} />`
+      : !(unknown && event.type === 'delete') && html`<${Difference} before=${before} after=${after} />`}`;
 }
 
-/** Values of Kubernetes are readable only after the member has translated them. */
-function KubernetesDetails({event, keyBytes}) {
-  const versions = useResource(signal => Promise.all([event.prev && {...event.prev, type: 'put'}, event]
-    .map(version => readVersion(keyBytes, version, 0, signal))), []);
+/** Asks the member for values that the page has not kept, and for those of Kubernetes, which it has to translate. */
+function StoredDetails({event, revision, keyBytes}) {
+  // The version before may be older than the last compaction.
+  const prev = event.prev && {type: 'put', modRevision: revision - 1};
+  const versions = useResource(
+    signal => Promise.all([prev, event].map(version => readVersion(keyBytes, version, 0, signal))), []);
   return html`<${State} of=${versions}>${([before, after]) =>
     html`<${Difference} ...${comparable(before, after)} />`}<//>`;
 }

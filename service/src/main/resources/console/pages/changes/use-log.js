@@ -1,50 +1,56 @@
-import {useEffect, useRef, useState} from '../../lib.js';
-import {watch} from '../../api/events.js';
+import {useEffect, useMemo, useReducer, useRef, useState} from '../../lib.js';
 import {ChangeLog} from './change-log.js';
+import {matches} from './filters.js';
+import {follow} from './follow.js';
 
-/** How often the page shows what has come. */
+/** How often the page shows what has come, and how long it waits for the next letter of a filter. */
 const SHOW_MILLIS = 250;
 
 /**
- * The changes of a range as they happen. While paused, they are collected but not shown.
+ * The changes of a range that pass a filter, as they happen. While paused, they are collected but not shown.
  *
  * @param {{key: Uint8Array}|{prefix: Uint8Array}} range
  * @param {number} from the first revision, or 0 to begin now
+ * @param {{type: string, text: string}} typed
  */
-export function useLog(range, from) {
-  const log = useRef(null);
-  log.current ??= new ChangeLog();
-  const [shown, setShown] = useState({changes: [], total: 0});
-  const [paused, setPaused] = useState(false);
-  const [problem, setProblem] = useState(null);
-  const isPaused = useRef(false);
+export function useLog(range, from, typed) {
+  const logFrom = first => new ChangeLog({first, byKey: 'prefix' in range});
+  // It goes on beside a filtered log, because compaction may remove what it has.
+  const [all, setAll] = useState(() => logFrom(from));
+  const filter = useSettled(typed);
+  const log = useMemo(
+    () => (filter.type === 'all' && !filter.text ? all : all.narrowed(event => matches(event, filter))), [all, filter]);
+  const [paused, pause] = useState(false);
+  const [, show] = useReducer(count => count + 1, 0);
+  const progress = useRef(new WeakMap()).current;
   const waiting = useRef(0);
 
-  const show = () => {
-    const {changes, total} = log.current;
-    waiting.current = 0;
-    setShown({changes, total});
-  };
+  const fill = one => follow(range, one, {lenient: one !== all, onNews: news => {
+    progress.set(one, news);
+    waiting.current ||= setTimeout(() => {
+      waiting.current = 0;
+      show();
+    }, SHOW_MILLIS);
+  }});
+  useEffect(() => fill(all), [all]);
   useEffect(() => {
-    const onChange = change => {
-      log.current.add(change, change.past ? 0 : Date.now());
-      if (!isPaused.current) waiting.current ||= setTimeout(show, SHOW_MILLIS);
-    };
-    const close = watch([range], {startRevision: from, prevKv: true, onChange, onEnd: setProblem});
-    return () => {
-      clearTimeout(waiting.current);
-      close();
-    };
-  }, []);
+    pause(false);
+    if (log === all) return undefined;
+    if (!log.next) log.reach(all.first);
+    return fill(log);
+  }, [log]);
 
-  const pause = on => {
-    isPaused.current = on;
-    setPaused(on);
-    if (!on) show();
-  };
-  const clear = () => {
-    log.current.clear();
-    show();
-  };
-  return {...shown, paused, pause, clear, problem};
+  const shown = useRef(null);
+  if (!paused) shown.current = {...log.view(), first: log.first, reading: log.next > 0, ...progress.get(log)};
+  return {...shown.current, filtered: log !== all, paused, pause, clear: () => setAll(logFrom(all.next))};
+}
+
+/** The filter once the user has stopped typing. */
+function useSettled(filter) {
+  const [settled, settle] = useState(filter);
+  useEffect(() => {
+    const timer = setTimeout(settle, filter.text === settled.text ? 0 : SHOW_MILLIS, filter);
+    return () => clearTimeout(timer);
+  }, [filter]);
+  return settled;
 }
