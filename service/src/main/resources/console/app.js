@@ -8,6 +8,7 @@ import {Frame} from './parts/frame.js';
 import {applyPreferences, preferences} from './parts/preferences.js';
 import {ProblemNotice} from './parts/problem-notice.js';
 import {useResource} from './parts/state.js';
+import {escaped} from './parts/unseen.js';
 import {read} from './routes.js';
 
 const load = page => import(`./pages/${page.name}.js`);
@@ -22,7 +23,7 @@ function useRoute() {
       const Page = await load(page).then(module => module.default, () => NotLoaded);
       if (hash !== location.hash) return;
       setRoute({page, params, Page, id: page.main ? hash : page.name});
-      document.title = `${t(`page.${page.name}`)} – ${document.body.dataset.label || 'MetaStore'}`;
+      document.title = `${t(`page.${page.name}`)} – ${escaped(document.body.dataset.label || 'MetaStore')}`;
     };
     addEventListener('hashchange', open);
     open();

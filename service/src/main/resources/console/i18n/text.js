@@ -1,4 +1,5 @@
 /** Texts, numbers and times in the language of the user. */
+import {escaped} from '../parts/unseen.js';
 
 export const LANGUAGES = {en: 'English', zh: '简体中文'};
 
@@ -24,17 +25,23 @@ export async function loadLanguage(name) {
 
 /**
  * The text of a key. `{name}` in it stands for a parameter. With the parameter `count`, texts may
- * differ for one and many: `keys.found.one` and `keys.found.other`.
+ * differ for one and many: `keys.found.one` and `keys.found.other`. Characters that nobody sees are escaped in
+ * all parameters.
  *
  * @param {string} key
  * @param {{count?: number, [name: string]: any}} [parameters]
  */
-export function t(key, parameters = {}) {
+export const t = (key, parameters = {}) => pieces(key, parameters).join('');
+
+/** The same in pieces. Parameters that are objects stay as they are. */
+export function pieces(key, parameters) {
   const form = 'count' in parameters ? `${key}.${plurals.select(parameters.count)}` : key;
   const text = texts[form] ?? texts[`${key}.other`] ?? texts[key] ?? key;
-  return text.replace(/\{(\w+)\}/g, (_, name) => {
-    const value = parameters[name];
-    return typeof value === 'number' ? number(value) : String(value ?? '');
+  return text.split(/\{(\w+)\}/).map((piece, index) => {
+    if (index % 2 === 0) return piece;
+    const value = parameters[piece] ?? '';
+    if (typeof value === 'number') return number(value);
+    return typeof value === 'object' ? value : escaped(String(value));
   });
 }
 

@@ -3,6 +3,7 @@ import {get} from '../api/client.js';
 import {useSession} from '../api/session.js';
 import {t} from '../i18n/text.js';
 import {Heading, Notice} from '../parts/controls.js';
+import {nameText} from '../parts/key-name.js';
 import {Lookup} from '../parts/lookup.js';
 import {useResource} from '../parts/state.js';
 import {go, link} from '../routes.js';
@@ -50,7 +51,7 @@ function Lists({params, mayChange}) {
     ${many && html`<section class="section">
       <${Lookup} label=${t('access.find')} action=${t('access.show')}
         onFind=${find => go('access', {find})} />
-      ${contains && html`<p>${t('access.found', {text: contains})}${' '}
+      ${contains && html`<p>${t('access.found', {text: nameText(contains)})}${' '}
         <a href=${link('access')}>${t('access.showAll')}</a></p>`}
     </section>`}
     <${Users} of=${users} params=${params} mayChange=${mayChange} />

@@ -2,7 +2,7 @@ import {html} from '../lib.js';
 import {useSession} from '../api/session.js';
 import {t} from '../i18n/text.js';
 import {Heading, Notice, Tabs} from '../parts/controls.js';
-import {KeyName} from '../parts/key-name.js';
+import {KeyName, Name} from '../parts/key-name.js';
 import {go, link} from '../routes.js';
 import {Space} from './top/space.js';
 import {Traffic} from './top/traffic.js';
@@ -35,7 +35,7 @@ function Filter({view}) {
   const {prefix, client} = view;
   if (!prefix?.length && !client) return null;
   return html`<p class="row top-filter">
-    ${client && html`<span>${t('top.onlyClient')} <strong class="mono">${client}</strong></span>`}
+    ${client && html`<span>${t('top.onlyClient')} <strong class="mono"><${Name} text=${client} /></strong></span>`}
     ${prefix?.length ? html`<span>${t('top.onlyPrefix')} <strong><${KeyName} bytes=${prefix} /></strong></span>
       <a href=${link('keys', {prefix})}>${t('top.showKeys')}</a>` : null}
     <a href=${link('top', {...view, prefix: undefined, client: undefined})}>${t('top.showAll')}</a>

@@ -5,6 +5,7 @@ import {t} from '../i18n/text.js';
 import {textOf, utf8} from './bytes.js';
 import {Button, Copy, Tabs} from './controls.js';
 import {Dialog} from './dialog.js';
+import {UNSEEN} from './unseen.js';
 
 const PLAIN = /^[\w@%+=:,./-]+$/;
 
@@ -19,7 +20,7 @@ export function quote(argument) {
   if (bytes.includes(0)) return null;
   const text = textOf(bytes);
   if (text !== null && PLAIN.test(text)) return text;
-  if (text !== null && !/[\p{Cc}\p{Cf}]/u.test(text)) return `'${text.replaceAll("'", "'\\''")}'`;
+  if (text !== null && !UNSEEN.test(text)) return `'${text.replaceAll("'", "'\\''")}'`;
   const coded = Array.from(bytes, byte =>
     byte < 32 || byte > 126 || byte === 39 || byte === 92
       ? `\\x${byte.toString(16).padStart(2, '0')}` : String.fromCharCode(byte));

@@ -4,6 +4,7 @@ import {textOf} from './bytes.js';
 import {diffLines, withoutMiddle} from './diff.js';
 import {hexText} from './hex.js';
 import {formatJson, isJson} from './json-text.js';
+import {Visible} from './visible.js';
 
 /** More lines than this appear only on request. */
 const LINES_MAX = 400;
@@ -63,4 +64,4 @@ function DiffLine({line}) {
   </div>`;
 }
 
-const visible = text => text.replace(/\n$/, '').replaceAll('\r', '␍');
+const visible = text => html`<${Visible} text=${text.replace(/\n$/, '')} blanks=${false} />`;

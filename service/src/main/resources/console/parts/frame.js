@@ -7,6 +7,7 @@ import {ClusterState} from './cluster-state.js';
 import {Button} from './controls.js';
 import {HealthBar} from './health-bar.js';
 import {Icon} from './icons.js';
+import {Name} from './key-name.js';
 import {Preferences} from './preferences.js';
 import {ShortcutHelp, useShortcuts} from './shortcuts.js';
 import {SignIn} from './sign-in.js';
@@ -25,7 +26,7 @@ export function Frame({page, children}) {
       <${Button} kind="quiet" icon="menu" label=${t('frame.menu')} class="button quiet menu"
         aria-expanded=${menu} onClick=${() => setMenu(!menu)} />
       <a class="brand" href=${link('overview')}><${Logo} /><span>MetaStore</span></a>
-      ${label && html`<strong class="label">${label}</strong>`}
+      ${label && html`<strong class="label"><${Name} text=${label} /></strong>`}
       <${ClusterState} />
       <div class="tools">
         <${User} />
@@ -82,6 +83,6 @@ function User() {
   if (!session.user) {
     return session.all && html`<a class="open-access" href=${link('access')}>${t('frame.openAccess')}</a>`;
   }
-  return html`<span class="user">${session.user}</span>
+  return html`<span class="user"><${Name} text=${session.user} /></span>
     <${Button} kind="quiet" onClick=${signOut}>${t('frame.signOut')}<//>`;
 }

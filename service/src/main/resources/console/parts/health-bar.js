@@ -6,6 +6,7 @@ import {t} from '../i18n/text.js';
 import {link} from '../routes.js';
 import {Notice, Time} from './controls.js';
 import {Icon} from './icons.js';
+import {Name} from './key-name.js';
 import {rich} from './rich-text.js';
 import {retry} from './state.js';
 
@@ -51,5 +52,5 @@ function OtherMembers({status}) {
     .filter(member => member.id !== status.member.id && member.clientUrls.length > 0);
   if (others.length === 0) return null;
   return html`<p>${t('parts.otherMembers')} ${others.map(member =>
-    html`<a href=${`${member.clientUrls[0]}/console/${location.hash}`}>${member.name}</a> `)}</p>`;
+    html`<a href=${`${member.clientUrls[0]}/console/${location.hash}`}><${Name} text=${member.name} /></a> `)}</p>`;
 }

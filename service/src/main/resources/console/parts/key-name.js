@@ -1,16 +1,12 @@
 import {html} from '../lib.js';
 import {t} from '../i18n/text.js';
-import {textOf} from './bytes.js';
+import {textOf, utf8} from './bytes.js';
+import {UNSEEN, escaped, hex} from './unseen.js';
 
 const BYTES_MAX = 512;
 
-/** Characters that change how others look, or that nobody sees. */
-const UNSEEN = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Co}\p{Cn}]/u;
-
 /** Most names are like this, and need no look at each character. */
 const PLAIN = /^[!-~](?:[ -~]*[!-~])?$/;
-
-const hex = byte => `\\x${byte.toString(16).padStart(2, '0')}`;
 
 /** The length of the character that begins with a byte, or 1 if none does. */
 function lengthAt(byte) {
@@ -37,13 +33,13 @@ export function segments(bytes) {
   for (let at = 0; at < bytes.length;) {
     const length = lengthAt(bytes[at]);
     const char = textOf(bytes.subarray(at, at + length));
-    if (char === null || (length === 1 && UNSEEN.test(char))) {
+    if (char === null) {
       add(hex(bytes[at]), true);
       at++;
       continue;
     }
     const end = at === 0 || at + length >= bytes.length;
-    if (UNSEEN.test(char)) add(`\\u{${char.codePointAt(0).toString(16)}}`, true);
+    if (UNSEEN.test(char)) add(escaped(char), true);
     else if (/\s/u.test(char) && (end || char !== ' ')) add('·', true);
     else add(char, false);
     at += length;
@@ -51,8 +47,17 @@ export function segments(bytes) {
   return found;
 }
 
-/** The same as plain text, for titles and labels. */
-export const nameText = bytes => segments(bytes).map(segment => segment.text).join('');
+/** A key or another name as plain text, for titles and labels. @param {Uint8Array|string} name */
+export const nameText = name =>
+  segments(typeof name === 'string' ? utf8(name) : name).map(segment => segment.text).join('');
+
+/** The same for a member, which has no name before its start. @param {{name: string, id: string}} member */
+export const memberText = ({name, id}) => nameText(name || id);
+
+const marked = shown => shown.map(({text, special}) => (special ? html`<span class="byte">${text}</span>` : text));
+
+/** The name of a user, a role or a member, written as keys are. @param {{text: string}} props */
+export const Name = ({text}) => html`<bdi class="given-name" translate=${false}>${marked(segments(utf8(text)))}</bdi>`;
 
 /**
  * A key as people can read it: other bytes as \xNN, a blank at either end as a dot.
@@ -63,6 +68,5 @@ export function KeyName({bytes, full = false}) {
   if (bytes.length === 0) return html`<bdi class="key-name quiet">${t('parts.emptyName')}</bdi>`;
   const cut = !full && bytes.length > BYTES_MAX;
   const shown = segments(cut ? bytes.subarray(0, BYTES_MAX) : bytes);
-  return html`<bdi class="key-name" translate=${false}>${shown.map(({text, special}) =>
-    special ? html`<span class="byte">${text}</span>` : text)}${cut && '…'}</bdi>`;
+  return html`<bdi class="key-name" translate=${false}>${marked(shown)}${cut && '…'}</bdi>`;
 }

@@ -6,7 +6,8 @@ import {number, t} from '../i18n/text.js';
 import {link} from '../routes.js';
 import {fromEntry} from './bytes.js';
 import {Button, Notice} from './controls.js';
-import {KeyName} from './key-name.js';
+import {KeyName, nameText} from './key-name.js';
+import {escaped} from './unseen.js';
 
 /** Codes that have a text of their own; all others show what the member has said. */
 const KNOWN = [
@@ -32,7 +33,7 @@ export function ProblemNotice({problem, retry, check, revisionLink}) {
   const said = !problem.detail || ['COMPACTED', 'RECOVERING', 'STANDBY'].includes(code)
     || (KNOWN.includes(code) && problem.detail.startsWith('etcdserver: '));
   return html`<${Notice} tone=${TONES[code] ?? 'bad'} title=${title}>
-    ${!said && html`<p>${problem.detail}</p>`}
+    ${!said && html`<p>${escaped(problem.detail)}</p>`}
     ${code === 'RECOVERING' && html`<p>${t('problem.RECOVERING.advice')}</p>`}
     ${code === 'PERMISSION_DENIED' && html`<${Allowed} />`}
     ${code === 'COMPACTED' && html`<${Oldest} problem=${problem} link=${revisionLink} />`}
@@ -45,7 +46,7 @@ export function ProblemNotice({problem, retry, check, revisionLink}) {
 function Allowed() {
   const readable = session.permissions.filter(permission => permission.type !== 'write');
   const roles = session.user
-    && html`<p>${t('parts.roles', {user: session.user, roles: session.roles.join(', ') || '–'})}</p>`;
+    && html`<p>${t('parts.roles', {user: nameText(session.user), roles: session.roles.map(nameText).join(', ') || '–'})}</p>`;
   if (readable.length === 0) return roles;
   return html`${roles}<p>${t('parts.allowed')} ${readable.map(permission => {
     const bytes = fromEntry(permission);

@@ -5,6 +5,7 @@ import {useStore} from '../api/store.js';
 import {bytes, duration, language, t} from '../i18n/text.js';
 import {Notice} from './controls.js';
 import {rich} from './rich-text.js';
+import {escaped} from './unseen.js';
 
 /** Says on every page of a standby what it copies, and how far behind it is. */
 export function StandbyBar() {
@@ -13,7 +14,7 @@ export function StandbyBar() {
   // An old lag would be taken for the present one.
   if (!standby || problem) return null;
   const state = stateOf(standby);
-  const primary = html`<span class="mono">${standby.primary.replaceAll(',', ', ')}</span>`;
+  const primary = html`<span class="mono">${escaped(standby.primary).replaceAll(',', ', ')}</span>`;
   const command = html`<code>metastore standby ${state === 'sealed' ? 'switch' : 'follow'}</code>`;
   // A reader of the screen is not told every new figure.
   return html`<${Notice} tone=${toneOf(standby)} title=${rich('standby.title', {primary})}>

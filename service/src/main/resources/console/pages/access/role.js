@@ -5,6 +5,7 @@ import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Heading, Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {Name, nameText} from '../../parts/key-name.js';
 import {operands} from '../../parts/operands.js';
 import {State, useResource} from '../../parts/state.js';
 import {go, link} from '../../routes.js';
@@ -20,14 +21,14 @@ export function RolePage({name, mayChange}) {
   const root = name === 'root';
   return html`
     <${Back} />
-    <${Heading} title=${name} note=${t('access.role')}>
+    <${Heading} title=${html`<${Name} text=${name} />`} note=${t('access.role')}>
       ${role && html`<${AsCommand} commands=${bothTools('role', 'get', ...operands(name))} />`}
       ${role && mayChange && !(root && session.user !== null) && html`<${Button} kind="danger"
         onClick=${() => setDeleting(true)}>${t('access.deleteRole')}<//>`}
     <//>
     <${State} of=${found}>
       ${() => {
-        if (!root && !role) return html`<${Notice} title=${t('access.noRole', {name})} />`;
+        if (!root && !role) return html`<${Notice} title=${t('access.noRole', {name: nameText(name)})} />`;
         return html`
           ${root
             ? html`<${Notice} title=${t('access.rootRole')} />`
@@ -35,7 +36,7 @@ export function RolePage({name, mayChange}) {
           ${session.all && html`<${UsedBy} role=${name} />`}`;
       }}
     <//>
-    ${deleting && html`<${Confirm} title=${t('access.deleteRoleTitle', {name})} danger
+    ${deleting && html`<${Confirm} title=${t('access.deleteRoleTitle', {name: nameText(name)})} danger
         action=${t('access.deleteRole')} onClose=${() => setDeleting(false)}
         onConfirm=${async () => {
           await del(pathOf('roles', name));
@@ -56,7 +57,7 @@ function UsedBy({role}) {
     <${State} of=${users} empty=${html`<p class="quiet">${t('access.usedByNobody')}</p>`}>
       ${({items, next}) => html`
         <p class="role-links">${items.map(({name}) =>
-          html`<a href=${link('access', {user: name})}>${name}</a>`)}</p>
+          html`<a href=${link('access', {user: name})}><${Name} text=${name} /></a>`)}</p>
         ${next && html`<p class="quiet">${t('access.usedByMore')}</p>`}`}
     <//>
   </section>`;

@@ -4,6 +4,7 @@ import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Field, Table} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {Name} from '../../parts/key-name.js';
 import {operands} from '../../parts/operands.js';
 import {go, link} from '../../routes.js';
 import {List} from './parts.js';
@@ -16,7 +17,7 @@ export function Roles({of, params, mayChange}) {
   const [adding, setAdding] = useState(false);
   const columns = [
     {title: t('access.role'), cell: ({name}) => html`
-      <a href=${link('access', {role: name})}>${name}</a>`},
+      <a href=${link('access', {role: name})}><${Name} text=${name} /></a>`},
     {title: t('access.permissions'), grow: true, cell: role => html`<${Permissions} role=${role} />`},
   ];
   const action = mayChange && html`<${Button} icon="plus" onClick=${() => setAdding(true)}>

@@ -5,6 +5,7 @@ import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Field, Notice, Select, Table} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {ActionsTitle} from '../../parts/facts.js';
+import {Name, nameText} from '../../parts/key-name.js';
 import {operands} from '../../parts/operands.js';
 import {useResource} from '../../parts/state.js';
 import {link} from '../../routes.js';
@@ -16,7 +17,7 @@ export function UserRoles({user, mayChange, reload}) {
   const [revoking, setRevoking] = useState(null);
   const columns = [
     {title: t('access.role'), grow: true, cell: ({role}) => html`
-      <a href=${link('access', {role})}>${role}</a>
+      <a href=${link('access', {role})}><${Name} text=${role} /></a>
       ${role === 'root' && html` <span class="quiet">${t('access.rootRole')}</span>`}`},
     ...(mayChange ? [{title: html`<${ActionsTitle} />`, numeric: true, cell: ({role}) => html`
       <${Button} kind="quiet" onClick=${() => setRevoking(role)}>${t('access.revokeRole')}<//>`}] : []),
@@ -32,7 +33,8 @@ export function UserRoles({user, mayChange, reload}) {
       setGranting(false);
       reload();
     }} />`}
-    ${revoking && html`<${Confirm} title=${t('access.revokeRoleTitle', {user: user.name, role: revoking})}
+    ${revoking && html`<${Confirm}
+        title=${t('access.revokeRoleTitle', {user: nameText(user.name), role: nameText(revoking)})}
         action=${t('access.revokeRole')} danger
         onConfirm=${() => del(pathOf('users', user.name, '/roles'), {query: {role: revoking}})}
         onClose=${() => {
@@ -59,7 +61,7 @@ function GrantRole({user, onClose}) {
     ${known.data?.next
       ? html`<${Field} label=${t('access.role')} value=${chosen} onInput=${setChosen} autofocus />`
       : html`<${Select} label=${t('access.role')} value=${role} onChange=${setChosen}
-        options=${names.map(name => ({value: name, text: name}))} />`}
+        options=${names.map(name => ({value: name, text: nameText(name)}))} />`}
     ${role === 'root' && html`<${Notice} tone="warn" title=${t('access.rootRoleHint')} />`}
     ${role && html`<${AsCommand} commands=${{
       ...bothTools('user', 'grant-role', ...operands(user.name, role)),

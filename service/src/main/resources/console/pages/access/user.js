@@ -5,6 +5,7 @@ import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Field, Heading, Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {Name, nameText} from '../../parts/key-name.js';
 import {operands} from '../../parts/operands.js';
 import {State, useResource} from '../../parts/state.js';
 import {go} from '../../routes.js';
@@ -24,7 +25,7 @@ export function UserPage({name, mayChange}) {
   const root = name === 'root' && session.user !== null;
   return html`
     <${Back} />
-    <${Heading} title=${name} note=${t('access.user')}>
+    <${Heading} title=${html`<${Name} text=${name} />`} note=${t('access.user')}>
       ${user && html`<${AsCommand} commands=${bothTools('user', 'get', '--detail', ...operands(name))} />`}
       ${user && mayChange && html`
         <${Button} onClick=${() => setOpen('password')}>${t('access.changePassword')}<//>
@@ -34,10 +35,10 @@ export function UserPage({name, mayChange}) {
     <${State} of=${found}>
       ${() => (user
         ? html`<${UserRoles} user=${user} mayChange=${mayChange} reload=${found.reload} />`
-        : html`<${Notice} title=${t('access.noUser', {name})} />`)}
+        : html`<${Notice} title=${t('access.noUser', {name: nameText(name)})} />`)}
     <//>
     ${open === 'password' && html`<${Password} name=${name} onClose=${close} />`}
-    ${open === 'delete' && html`<${Confirm} title=${t('access.deleteUserTitle', {name})} danger
+    ${open === 'delete' && html`<${Confirm} title=${t('access.deleteUserTitle', {name: nameText(name)})} danger
         action=${t('access.deleteUser')} onClose=${() => setOpen(null)}
         onConfirm=${async () => {
           await del(pathOf('users', name));
@@ -56,7 +57,7 @@ function Password({name, onClose}) {
   return html`<${Confirm} title=${t('access.changePassword')} action=${t('access.changePassword')}
       disabled=${!password} onConfirm=${() => put(pathOf('users', name, '/password'), {password})}
       onClose=${onClose}>
-    <p>${t('access.passwordHint', {name})}</p>
+    <p>${t('access.passwordHint', {name: nameText(name)})}</p>
     <${Field} label=${t('access.newPassword')} type="password" autocomplete="new-password"
       value=${password} onInput=${setPassword} autofocus />
     <${AsCommand} commands=${bothTools('user', 'passwd', ...operands(name))} />

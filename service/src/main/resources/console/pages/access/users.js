@@ -4,6 +4,7 @@ import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Field, Table} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {Name} from '../../parts/key-name.js';
 import {operands} from '../../parts/operands.js';
 import {go, link} from '../../routes.js';
 import {List} from './parts.js';
@@ -13,7 +14,7 @@ export function Users({of, params, mayChange}) {
   const [adding, setAdding] = useState(false);
   const columns = [
     {title: t('access.user'), cell: ({name}) => html`
-      <a href=${link('access', {user: name})}>${name}</a>`},
+      <a href=${link('access', {user: name})}><${Name} text=${name} /></a>`},
     {title: t('access.roles'), grow: true, cell: ({roles}) => html`<${RoleLinks} roles=${roles} />`},
   ];
   const action = mayChange && html`<${Button} icon="plus" onClick=${() => setAdding(true)}>
@@ -30,7 +31,7 @@ export function Users({of, params, mayChange}) {
 function RoleLinks({roles}) {
   if (roles.length === 0) return html`<span class="quiet">${t('access.noRoles')}</span>`;
   return html`<span class="role-links">${roles.map(role =>
-    html`<a href=${link('access', {role})}>${role}</a>`)}</span>`;
+    html`<a href=${link('access', {role})}><${Name} text=${role} /></a>`)}</span>`;
 }
 
 function AddUser({onClose}) {

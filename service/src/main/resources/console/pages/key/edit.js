@@ -6,6 +6,7 @@ import {Editor} from '../../parts/editor.js';
 import {formatJson, isJson, jsonFault} from '../../parts/json-text.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
 import {useShortcuts} from '../../parts/shortcuts.js';
+import {Visible} from '../../parts/visible.js';
 import {argument} from '../keys/place.js';
 import {Conflict} from './conflict.js';
 import {hidden} from './formats.js';
@@ -32,7 +33,7 @@ export function EditValue({entry, onClose}) {
       <${Bar} draft=${draft} ready=${ready} broken=${fault !== ''} />`}
     ${aside !== null && html`<section class="section">
       <div class="row"><h2>${t('key.aside')}</h2><${Copy} text=${aside} /></div>
-      <pre class="value">${aside}</pre>
+      <pre class="value"><${Visible} text=${aside} blanks=${false} /></pre>
     </section>`}`;
 }
 

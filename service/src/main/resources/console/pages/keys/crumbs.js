@@ -1,6 +1,7 @@
 import {html} from '../../lib.js';
 import {t} from '../../i18n/text.js';
 import {KeyName} from '../../parts/key-name.js';
+import {escaped} from '../../parts/unseen.js';
 import {addressOf, crumbsOf} from './place.js';
 
 /**
@@ -11,7 +12,7 @@ import {addressOf, crumbsOf} from './place.js';
  */
 export function Crumbs({place, last}) {
   const {folders, rest} = crumbsOf(place.prefix, place.delimiter);
-  const separator = html`<span class="separator">${place.delimiter}</span>`;
+  const separator = html`<span class="separator">${escaped(place.delimiter)}</span>`;
   return html`<div class="crumbs" role="navigation" aria-label=${t('keys.path')}>
     <a href=${addressOf(place, {prefix: new Uint8Array()})}>${t('keys.all')}</a>
     ${folders.map(({name, prefix}, at) => html`

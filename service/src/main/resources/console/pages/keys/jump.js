@@ -3,6 +3,7 @@ import {get} from '../../api/client.js';
 import {t} from '../../i18n/text.js';
 import {fromEntry, textOf, utf8} from '../../parts/bytes.js';
 import {Button} from '../../parts/controls.js';
+import {UNSEEN} from '../../parts/unseen.js';
 import {go, read} from '../../routes.js';
 import {addressOf, hasQuery, queryOf} from './place.js';
 import {QueryFields} from './query.js';
@@ -60,7 +61,7 @@ async function exists(key, revision) {
   }
 }
 
-/** Names that begin with the text. Those that are no text cannot be in a field. */
+/** Names that begin with the text. Those that are no plain text cannot be in a field. */
 function useCompletions(text, {delimiter, revision}) {
   const [names, setNames] = useState([]);
   useEffect(() => {
@@ -74,7 +75,7 @@ function useCompletions(text, {delimiter, revision}) {
           ...data.folders.map(folder => fromEntry(folder, 'prefix')),
           ...data.items.map(item => fromEntry(item)),
         ];
-        setNames(found.map(textOf).filter(name => name && name !== text));
+        setNames(found.map(textOf).filter(name => name && name !== text && !UNSEEN.test(name)));
       } catch {
         // A field without completions works as well.
       }

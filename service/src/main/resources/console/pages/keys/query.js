@@ -3,6 +3,7 @@ import {html} from '../../lib.js';
 import {t} from '../../i18n/text.js';
 import {Field, Table} from '../../parts/controls.js';
 import {KeyName} from '../../parts/key-name.js';
+import {escaped} from '../../parts/unseen.js';
 import {Visible} from '../../parts/visible.js';
 import {keyAddress} from './place.js';
 
@@ -33,7 +34,7 @@ export function FieldTable({hits, revision}) {
     {title: t('keys.name'), cell: (/** @type {Hit} */ {name}) => html`
       <a href=${keyAddress(name, revision)}><${KeyName} bytes=${name} /></a>`},
     ...Object.keys(hits[0].fields).map(path =>
-      ({title: path, cell: (/** @type {Hit} */ {fields}) => html`<${Value} value=${fields[path]} />`})),
+      ({title: escaped(path), cell: (/** @type {Hit} */ {fields}) => html`<${Value} value=${fields[path]} />`})),
   ];
   return html`<div class="selected"><${Table} label=${t('keys.search')} rows=${hits} columns=${columns} /></div>`;
 }

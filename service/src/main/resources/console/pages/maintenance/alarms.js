@@ -4,6 +4,7 @@ import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {nameText} from '../../parts/key-name.js';
 import {Down} from '../members/down.js';
 import {alarmsOf} from './status.js';
 
@@ -18,7 +19,7 @@ export function Alarms({status, mayChange, reload}) {
       ? html`<${Down} members=${members} /><p class="quiet">${t('maintenance.noAlarms')}</p>`
       : html`<${Notice} tone="good" title=${t('maintenance.noAlarms')} />`;
   }
-  const name = id => status.cluster.members.find(member => member.id === id)?.name || id;
+  const name = id => nameText(status.cluster.members.find(member => member.id === id)?.name || id);
   const kinds = [...new Set(alarms.map(({alarm}) => alarm))];
   return html`
     <div class="stack">

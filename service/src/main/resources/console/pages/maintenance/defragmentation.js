@@ -4,6 +4,7 @@ import {sentences, t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Badge} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {Name} from '../../parts/key-name.js';
 import {leaderLast, oneByOne} from './one-by-one.js';
 
 const PATH = 'api/v1/defragmentation';
@@ -25,7 +26,7 @@ export function Defragmentation({members, onClose}) {
     <p>${sentences(t('maintenance.defragmentHint'),
       members.length > 1 && t('maintenance.defragmentOrder'))}</p>
     <ol class="members-in-turn" aria-live="polite">${leaderLast(members).map(({id, name}) => html`<li>
-      <span>${name || id}</span>
+      <${Name} text=${name || id} />
       ${steps[id] && html`<${Badge} tone=${TONES[steps[id]]}>${t(`maintenance.step.${steps[id]}`)}<//>`}
     </li>`)}</ol>
     <${AsCommand} commands=${members.length > 1

@@ -2,6 +2,7 @@ import {html, useState} from '../../lib.js';
 import {bytes, t} from '../../i18n/text.js';
 import {Badge, Button, Meter, Table} from '../../parts/controls.js';
 import {ActionsTitle} from '../../parts/facts.js';
+import {Name, nameText} from '../../parts/key-name.js';
 import {Defragmentation} from './defragmentation.js';
 
 /** How much of the quota is used, and what defragmentation would return. */
@@ -10,9 +11,9 @@ export function Space({status, mayChange, reload}) {
   const quota = status.member.quotaBytes;
   const responding = status.cluster.members.filter(member => member.state);
   const columns = [
-    {title: t('maintenance.member'), cell: ({name, id}) => name || id},
+    {title: t('maintenance.member'), cell: ({name, id}) => html`<${Name} text=${name || id} />`},
     {title: t('maintenance.quota', {quota: bytes(quota)}), grow: true, cell: ({name, state}) => (state
-      ? html`<${Meter} value=${state.dataBytesInUse} max=${quota} label=${t('maintenance.quotaOf', {name})} />`
+      ? html`<${Meter} value=${state.dataBytesInUse} max=${quota} label=${t('maintenance.quotaOf', {name: nameText(name)})} />`
       : html`<${Badge} tone="bad">${t('members.noResponse')}<//>`)},
     {title: t('maintenance.size'), numeric: true, cell: ({state}) => (state ? bytes(state.dataBytes) : '–')},
     {title: t('maintenance.unused'), numeric: true, wide: true,

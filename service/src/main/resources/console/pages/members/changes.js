@@ -4,17 +4,16 @@ import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
+import {memberText} from '../../parts/key-name.js';
 import {Effect} from './effect.js';
 import {withPromoted, withoutMember} from './quorum.js';
 
 /** Changes of one member. Each dialog gets `members`, `member` and `onClose`. */
 
-const nameOf = member => member.name || member.id;
-
 export function Remove({members, member, onClose}) {
   const path = `api/v1/members/${member.id}`;
-  return html`<${Confirm} title=${t('members.removeTitle', {name: nameOf(member)})}
-      action=${t('members.remove')} danger typeToConfirm=${nameOf(member)}
+  return html`<${Confirm} title=${t('members.removeTitle', {name: memberText(member)})}
+      action=${t('members.remove')} danger typeToConfirm=${memberText(member)}
       onConfirm=${() => del(path)} onClose=${onClose}>
     <${Effect} before=${members} after=${withoutMember(members, member.id)} />
     <p>${t(member.state?.role === 'leader' ? 'members.removeLeader' : 'members.removeHint')}</p>
@@ -28,7 +27,7 @@ export function Remove({members, member, onClose}) {
 export function Promote({members, member, onClose}) {
   const path = `api/v1/members/${member.id}/promote`;
   const behind = member.state?.entriesBehind;
-  return html`<${Confirm} title=${t('members.promoteTitle', {name: nameOf(member)})}
+  return html`<${Confirm} title=${t('members.promoteTitle', {name: memberText(member)})}
       action=${t('members.promote')} onConfirm=${() => post(path)} onClose=${onClose}>
     <${Effect} before=${members} after=${withPromoted(members, member.id)} />
     <p>${t('members.promoteHint')}</p>
@@ -42,7 +41,7 @@ export function Promote({members, member, onClose}) {
 
 export function MoveLeader({member, onClose}) {
   const body = {member: member.id};
-  return html`<${Confirm} title=${t('members.leadTitle', {name: nameOf(member)})}
+  return html`<${Confirm} title=${t('members.leadTitle', {name: memberText(member)})}
       action=${t('members.lead')} onConfirm=${() => post('api/v1/leader', body)} onClose=${onClose}>
     <p>${t('members.leadHint')}</p>
     <${AsCommand} commands=${{

@@ -1,6 +1,7 @@
 import {html} from '../../lib.js';
 import {t} from '../../i18n/text.js';
 import {Notice} from '../../parts/controls.js';
+import {memberText} from '../../parts/key-name.js';
 import {quorum} from './quorum.js';
 
 /**
@@ -11,7 +12,7 @@ import {quorum} from './quorum.js';
 export function Down({members}) {
   const down = members.filter(member => member.name && !member.state);
   if (down.length === 0) return null;
-  const names = down.map(member => member.name).join(', ');
+  const names = down.map(memberText).join(', ');
   return html`<${Notice} tone="warn" title=${t('members.down', {count: down.length, names})}>
     <p>${t(quorum(members).mayFail < 0 ? 'members.stoppedHint' : 'members.downHint', {count: down.length})}</p>
   <//>`;

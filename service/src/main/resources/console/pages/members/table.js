@@ -2,6 +2,8 @@ import {html} from '../../lib.js';
 import {bytes, number, t} from '../../i18n/text.js';
 import {Badge, Button, Table} from '../../parts/controls.js';
 import {ActionsTitle} from '../../parts/facts.js';
+import {Name} from '../../parts/key-name.js';
+import {escaped} from '../../parts/unseen.js';
 import {Behind} from '../overview/members.js';
 import {DownSince} from '../overview/timeline.js';
 import {versionOf} from './upgrade.js';
@@ -13,9 +15,9 @@ import {versionOf} from './upgrade.js';
 export function MemberTable({members, events, mayChange, onOpen}) {
   const columns = [
     {title: t('members.member'), cell: member => html`
-      <strong>${member.name || t('members.unnamed')}</strong>
+      <strong>${member.name ? html`<${Name} text=${member.name} />` : t('members.unnamed')}</strong>
       <div class="quiet mono member-id">${member.id}</div>
-      <div class="quiet member-url"><${Url} url=${member.clientUrls[0] ?? ''} /></div>`},
+      <div class="quiet member-url"><${Url} url=${escaped(member.clientUrls[0] ?? '')} /></div>`},
     {title: t('members.role'), cell: member => html`
       <div class="member-role"><${Role} member=${member} events=${events} /></div>`},
     {title: t('members.addresses'), wide: true, grow: true, cell: member => html`
@@ -56,8 +58,8 @@ function Role({member, events}) {
 /** Where clients and members reach it. */
 function Addresses({member}) {
   return html`
-    <div>${member.clientUrls.join(', ') || '–'}</div>
-    <div class="quiet">${t('members.peers')} ${member.peerUrls.join(', ')}</div>`;
+    <div>${escaped(member.clientUrls.join(', ')) || '–'}</div>
+    <div class="quiet">${t('members.peers')} ${escaped(member.peerUrls.join(', '))}</div>`;
 }
 
 function Actions({member, only, onOpen}) {

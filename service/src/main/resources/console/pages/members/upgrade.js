@@ -1,6 +1,7 @@
 import {html} from '../../lib.js';
 import {t} from '../../i18n/text.js';
 import {Notice} from '../../parts/controls.js';
+import {memberText} from '../../parts/key-name.js';
 import {rich} from '../../parts/rich-text.js';
 
 /**
@@ -20,7 +21,7 @@ export const versionOf = ({program, version}) =>
 export function Upgrade({cluster: {members, level, targetLevel}}) {
   if (!(targetLevel > level)) return null;
   const names = members.filter(({state}) => (state?.program.highestLevel ?? 0) < targetLevel)
-    .map(member => member.name || member.id).join(', ');
+    .map(memberText).join(', ');
   const command = html`<code>metastore upgrade finish</code>`;
   return html`<${Notice} title=${t('members.upgrade', {level, targetLevel})}>
     <p>${names ? rich('members.upgradeWaits', {names, command}) : rich('members.upgradeReady', {command})}</p>

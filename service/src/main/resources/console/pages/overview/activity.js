@@ -3,6 +3,7 @@ import {useSession} from '../../api/session.js';
 import {bytes, number, t} from '../../i18n/text.js';
 import {Chart} from '../../parts/chart.js';
 import {Select} from '../../parts/controls.js';
+import {nameText} from '../../parts/key-name.js';
 import {spanOf} from '../../parts/scale.js';
 import {link} from '../../routes.js';
 
@@ -34,7 +35,7 @@ export function Activity({status, figures}) {
   return html`<section class="section">
     <header class="section-head wrapping">
       <h2>${t('overview.activity')} <small>${status.cluster.members.length > 1
-        && t('overview.measuredAt', {name: own?.name ?? ''})}</small></h2>
+        && t('overview.measuredAt', {name: nameText(own?.name ?? '')})}</small></h2>
       ${session.all && html`<a href=${link('top')}>${t('overview.whoCauses')}</a>`}
       <${Select} quiet label=${t('overview.period')} value=${minutes} options=${periods} onChange=${setMinutes} />
     </header>

@@ -2,6 +2,7 @@ import {html} from '../../lib.js';
 import {standbyOf, toneOf} from '../../api/standby.js';
 import {sentences, t} from '../../i18n/text.js';
 import {Icon} from '../../parts/icons.js';
+import {memberText} from '../../parts/key-name.js';
 import {link} from '../../routes.js';
 import {percentNearQuota} from './quota.js';
 
@@ -28,7 +29,7 @@ export function conditionOf(status) {
   }
   if (silent.length > 0) {
     const names = new Intl.ListFormat(document.documentElement.lang)
-      .format(silent.map(member => member.name || member.id));
+      .format(silent.map(memberText));
     return {
       tone: 'warn', title: t('overview.silent', {names, count: silent.length}),
       text: spareText(spare), page: 'members',

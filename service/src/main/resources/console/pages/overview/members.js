@@ -1,6 +1,7 @@
 import {html} from '../../lib.js';
 import {bytes, number, t} from '../../i18n/text.js';
 import {Badge, Table} from '../../parts/controls.js';
+import {Name} from '../../parts/key-name.js';
 import {versionOf} from '../members/upgrade.js';
 import {DownSince} from './timeline.js';
 
@@ -28,7 +29,7 @@ export function Members({status, events}) {
   const known = show => member => (member.state ? show(member.state) : '–');
   const columns = [
     {title: t('overview.member'), grow: true, cell: member => html`
-      <strong>${member.name || member.id}</strong>
+      <strong><${Name} text=${member.name || member.id} /></strong>
       ${member.id === own && html`<span class="quiet"> ${t('overview.thisMember')}</span>`}`},
     {title: t('overview.role'), cell: member => html`<${Role} member=${member} events=${events} />`},
     {title: t('overview.behind'), numeric: true, wide: true,

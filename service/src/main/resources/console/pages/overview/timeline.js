@@ -1,7 +1,9 @@
 import {html, useState} from '../../lib.js';
 import {sentences, t} from '../../i18n/text.js';
 import {Button} from '../../parts/controls.js';
+import {nameText} from '../../parts/key-name.js';
 import {Clock, clockText} from '../../parts/revision-time.js';
+import {escaped} from '../../parts/unseen.js';
 import {downSince, folded} from './events.js';
 
 /** @typedef {import('../../api/recent.js').ClusterEvent} ClusterEvent */
@@ -22,7 +24,7 @@ const TONES = {info: 'quiet', warn: 'warn', error: 'bad'};
 
 /** @param {ClusterEvent} event */
 function textOf({kind, message, facts}) {
-  if (!TRANSLATED.includes(kind)) return message;
+  if (!TRANSLATED.includes(kind)) return escaped(message);
   const {since, revision, term} = facts;
   return t(`timeline.event.${kind}`,
     {...facts, since: since && clockText(since), revision: Number(revision), term: Number(term), level: facts['cluster-level']});
@@ -44,7 +46,7 @@ export function Timeline({events}) {
       <i class=${`dot ${TONES[event.level] ?? 'quiet'}`}></i>
       <span>${textOf(event)}${' '}<span class="quiet">${sentences(
         earlier > 0 && t('timeline.earlier', {count: earlier}),
-        WITNESSED.includes(event.kind) && t('timeline.seenBy', {names: event.seenBy.join(', ')}))}</span></span>
+        WITNESSED.includes(event.kind) && t('timeline.seenBy', {names: event.seenBy.map(nameText).join(', ')}))}</span></span>
     </li>`)}</ol>
     ${(all || events.length > rows.length) && html`<${Button} kind="quiet" onClick=${() => setAll(!all)}>
       ${all ? t('timeline.fewer') : t('timeline.all', {count: events.length})}<//>`}

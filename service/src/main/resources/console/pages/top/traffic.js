@@ -4,7 +4,7 @@ import {bytes, number, sentences, t} from '../../i18n/text.js';
 import {fromEntry} from '../../parts/bytes.js';
 import {AsCommand} from '../../parts/command.js';
 import {Button, Meter, Notice, Select, Table} from '../../parts/controls.js';
-import {KeyName} from '../../parts/key-name.js';
+import {KeyName, Name, memberText} from '../../parts/key-name.js';
 import {operands} from '../../parts/operands.js';
 import {Empty, State, useResource} from '../../parts/state.js';
 import {go, link} from '../../routes.js';
@@ -96,7 +96,7 @@ function Lists({top, view}) {
   };
   return html`
     ${missing.length > 0 && html`<${Notice} tone="warn" title=${t('top.incomplete')}>
-      <p>${sentences(...missing.map(({id, name, state}) => t(`top.member.${state}`, {name: name || id})))}</p><//>`}
+      <p>${sentences(...missing.map(member => t(`top.member.${member.state}`, {name: memberText(member)})))}</p><//>`}
     ${total.requests + total.bytes + total.events === 0
       ? html`<${Empty} title=${t('top.idle')}><p class="quiet">${t('top.idleHint')}</p><//>`
       : html`
@@ -117,7 +117,7 @@ function Lists({top, view}) {
  */
 function clientRows({clients, connections}, view) {
   /** @param {string} client */
-  const to = client => html`<a class="mono" href=${link('top', {...view, client})}>${client}</a>`;
+  const to = client => html`<a class="mono" href=${link('top', {...view, client})}><${Name} text=${client} /></a>`;
   /** @param {string} address */
   const host = address => address.replace(/:\d+$/, '').replace(/^\[|\]$/g, '');
   return clients.flatMap(({user, address, load}) => [
