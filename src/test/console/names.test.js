@@ -7,7 +7,7 @@ const SHOWN = String.raw`a\u{202e}b\u{9b}\x1b[31m\x0ac·`;
 
 /** Fails unless the page shows the name escaped, and has it nowhere as it is. */
 async function checkEscaped(page, within = 'main') {
-  await page.locator(within).getByText(SHOWN).first().waitFor();
+  await page.locator(within).getByText(SHOWN).first().waitFor({state: 'attached'});
   const texts = await page.evaluate(() => [document.title, document.body.textContent,
     ...Array.from(document.querySelectorAll('[title], [aria-label], option'),
       element => `${element.title} ${element.ariaLabel} ${element.label}`)]);

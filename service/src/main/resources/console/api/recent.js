@@ -10,6 +10,9 @@ import {get} from './client.js';
  * @typedef {{member: string, intervalMillis: number, keys: number, diskFreeBytes: number, samples: Sample[]}} Figures
  * @typedef {{time: string, kind: string, level: string, message: string, facts: Record<string, string>,
  *   seenBy: string[]}} ClusterEvent
+ * @typedef {import('./problem.js').Problem} Problem
+ * @typedef {{items?: ClusterEvent[], missing?: string[], cut?: string[], problem: Problem|null}} Events the newest
+ *   first, the members that have not told theirs, and the kinds that have lost old ones; none until the member has answered
  */
 
 const SAMPLES_MAX = 720;
@@ -29,18 +32,18 @@ async function readFigures(known, signal) {
   return {...data, samples: [...known.samples, ...data.samples].slice(-SAMPLES_MAX)};
 }
 
-/** @returns {Figures|undefined} nothing until the member has answered */
+/** @returns {{figures: Figures|undefined, problem: Problem|null}} no figures until the member has answered */
 export function useFigures() {
   const known = useRef(/** @type {Figures|undefined} */ (undefined));
   const figures = useResource(signal => readFigures(known.current, signal));
   known.current = figures.data;
   useRefresh(figures);
-  return figures.data;
+  return {figures: figures.data, problem: figures.problem};
 }
 
-/** @returns {ClusterEvent[]|undefined} the newest first; nothing until the member has answered */
+/** @returns {Events} */
 export function useEvents() {
   const events = useResource(signal => get('api/v1/recent/events', {}, {signal}));
   useRefresh(events);
-  return events.data?.items;
+  return {...events.data, problem: events.problem};
 }

@@ -27,7 +27,7 @@ export default function Page() {
   const session = useSession();
   const cluster = useResource(load);
   const members = cluster.data?.members;
-  const events = useEvents();
+  const events = useEvents().items;
   useRefresh(cluster, 3_000);
   const [open, setOpen] = useState(null);
   // A standby has members of its own.

@@ -13,15 +13,16 @@ import {Timeline} from './overview/timeline.js';
 /** Is the cluster healthy, what does it do, and what has happened to it? */
 export default function Page() {
   const {status, problem} = useStore(health);
-  const figures = useFigures();
+  const {figures, problem: noFigures} = useFigures();
   const events = useEvents();
+  // A member that does not respond at all is reported once, above the page.
   const state = {data: status ?? undefined, problem: status ? null : problem};
   return html`<${State} of=${state}>${data => html`
     <${Condition} status=${data} />
     <${Upgrade} cluster=${data.cluster} />
-    <${Members} status=${data} events=${events} />
-    <${Activity} status=${data} figures=${figures} />
-    <${Timeline} events=${events} />
+    <${Members} status=${data} events=${events.items} />
+    <${Activity} status=${data} figures=${figures} problem=${!problem && noFigures} />
+    <${Timeline} ...${events} problem=${!problem && events.problem} />
     <${Storage} status=${data} figures=${figures} />`}
   <//>`;
 }

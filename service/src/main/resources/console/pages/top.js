@@ -7,7 +7,7 @@ import {go, link} from '../routes.js';
 import {Space} from './top/space.js';
 import {Traffic} from './top/traffic.js';
 
-/** @typedef {{tab?: string, prefix?: Uint8Array, client?: string, sort?: string, interval?: string}} View */
+/** @typedef {{tab?: string, prefix?: Uint8Array, client?: string, sort?: string, interval?: string, limit?: string}} View */
 
 /**
  * Who causes the load, and what takes the space.

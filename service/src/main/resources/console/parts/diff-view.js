@@ -2,6 +2,7 @@ import {html, useMemo, useState} from '../lib.js';
 import {t} from '../i18n/text.js';
 import {textOf} from './bytes.js';
 import {diffLines, withoutMiddle} from './diff.js';
+import {EDITS_MAX} from './edits.js';
 import {hexText} from './hex.js';
 import {formatJson, isJson} from './json-text.js';
 import {Visible} from './visible.js';
@@ -32,9 +33,14 @@ function inLines(texts) {
 /**
  * The differences between two values.
  *
- * @param {{before: Uint8Array|string, after: Uint8Array|string, label?: string}} props
+ * @param {{before: Uint8Array|string, after: Uint8Array|string, label?: string, part?: boolean}} props `part` if these
+ *   are only the beginnings of the values
  */
-export function Difference({before, after, label}) {
+export function Difference({part, ...props}) {
+  return html`${part && html`<p class="quiet">${t('key.partCompared')}</p>`}<${Lines} ...${props} />`;
+}
+
+function Lines({before, after, label}) {
   const [all, setAll] = useState(false);
   const lines = useMemo(() => {
     const texts = typeof before === 'string' ? [before, after] : readable(before, after);
@@ -45,7 +51,10 @@ export function Difference({before, after, label}) {
     return html`<p class="quiet">${t('parts.noDifference')}</p>`;
   }
   const shown = all ? lines : lines.slice(0, LINES_MAX);
-  return html`<div class="diff" role="group" aria-label=${label ?? t('parts.difference')} tabindex="0">
+  const [removed, added] = ['removed', 'added'].map(type => lines.filter(line => line.type === type).length);
+  const rough = removed > 0 && added > 0 && removed + added > EDITS_MAX;
+  return html`${rough && html`<p class="quiet">${t('parts.roughDifference')}</p>`}
+  <div class="diff" role="group" aria-label=${label ?? t('parts.difference')} tabindex="0">
     ${shown.map(line => html`<${DiffLine} line=${line} />`)}
     ${shown.length < lines.length && html`<button type="button" onClick=${() => setAll(true)}>
       ${t('parts.moreLines', {count: lines.length - shown.length})}</button>`}

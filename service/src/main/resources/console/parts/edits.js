@@ -1,7 +1,7 @@
 /** The shortest way from one list to another, after Myers' algorithm. */
 
 /** Lists that differ more than this count as replaced, so that the time has a limit. */
-const EDITS_MAX = 1500;
+export const EDITS_MAX = 1500;
 
 /**
  * @typedef {{type: 'same'|'removed'|'added', text: string}} Edit

@@ -1,4 +1,4 @@
-import {html, useState} from '../../lib.js';
+import {html, useEffect, useState} from '../../lib.js';
 import {bytes, number, t} from '../../i18n/text.js';
 import {AsCommand} from '../../parts/command.js';
 import {Badge, Button} from '../../parts/controls.js';
@@ -18,6 +18,11 @@ export function History({entry, onChange}) {
   const at = Math.max(0, items.findIndex(item => item.modRevision === chosen));
   const step = by => () => items[at + by] && choose(items[at + by].modRevision);
   useShortcuts({next: step(1), previous: step(-1)});
+  // A version is shown as its difference from the one before.
+  const lacking = Boolean(more) && at === items.length - 1;
+  useEffect(() => {
+    if (lacking) more();
+  }, [lacking, items.length]);
   const name = argument(entry.key);
   const empty = html`<${Empty} title=${t('key.noHistory')}><p class="quiet">${t('key.noHistoryHint')}</p><//>`;
   return html`<${State} of=${first} empty=${empty}>${({compactRevision, revision}) => html`
@@ -36,7 +41,7 @@ export function History({entry, onChange}) {
           metastore: ['history', ...operands(name)], curl: {path: 'api/v1/history/', query: {key: name}},
         }} />
       </div>
-      <${Version} key=${items[at].modRevision} entry=${entry} version=${items[at]}
+      <${Version} key=${`${items[at].modRevision} ${items[at + 1]?.modRevision}`} entry=${entry} version=${items[at]}
         before=${items[at + 1]} newest=${at === 0} seen=${revision} compactRevision=${compactRevision}
         onChange=${onChange} />
     </div>`}<//>`;

@@ -2,7 +2,7 @@ import {get, open} from '../../api/client.js';
 
 /** Larger values are shown in part, and cannot be edited here. */
 export const WHOLE_BYTES_MAX = 256 << 10;
-const PART_BYTES = 64 << 10;
+export const PART_BYTES = 64 << 10;
 
 /**
  * @typedef {{key: Uint8Array, exists: boolean, value: Uint8Array, size: number, whole: boolean,

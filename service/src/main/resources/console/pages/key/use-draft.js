@@ -4,7 +4,6 @@ import {foundBy, lookFor, saveValue} from './save-value.js';
 
 /** Texts that the user has left without saving, so that they are there when he returns. */
 const drafts = new Map();
-const DRAFTS_MAX = 20;
 
 /** Whether the user has left the key without saving. @param {Uint8Array} key */
 export const hasDraft = key => drafts.has(base64url(key));
@@ -12,12 +11,6 @@ export const hasDraft = key => drafts.has(base64url(key));
 const IDLE = {busy: false, problem: null, tried: null, notSaved: false};
 
 const textOfEntry = entry => textOf(entry.value) ?? '';
-
-function keep(name, draft) {
-  drafts.delete(name);
-  drafts.set(name, draft);
-  if (drafts.size > DRAFTS_MAX) drafts.delete(drafts.keys().next().value);
-}
 
 /**
  * A text that the user changes, the version that he began with, and the latest one of the store.
@@ -43,7 +36,7 @@ export function useDraft(entry, onClose) {
     addEventListener('beforeunload', warn);
     return () => {
       removeEventListener('beforeunload', warn);
-      if (left.current) keep(name, left.current);
+      if (left.current) drafts.set(name, left.current);
       else drafts.delete(name);
     };
   }, []);

@@ -29,22 +29,22 @@ export function Version({entry, version, before, newest, seen, compactRevision, 
   const revision = readableAt(wanted ?? version, compactRevision);
   return html`<section class="version">
     <header class="row">
-      <h2>${t(title(version, before), {revision: version.modRevision})}</h2>
+      <h2>${t(title(version), {revision: version.modRevision})}</h2>
       ${!deletion && html`<a class="button" href=${link('key', {key, revision})}>${t('key.showVersion')}</a>`}
       ${undoable && canWrite(key) && html`<${Button} onClick=${() => setOpen(true)}>
         ${t('key.putBack')}<//>`}
     </header>
     <${State} of=${values}>${({old, now}) => html`
-      ${!(old.whole && now.whole) && html`<p class="quiet">${t('key.partCompared')}</p>`}
-      <${Difference} ...${comparable(old, now)} />`}<//>
+      ${!before && version.version !== 1 && html`<p class="quiet">${t('parts.noEarlier')}</p>`}
+      ${(before || !deletion) && html`<${Difference} ...${comparable(old, now)} />`}`}<//>
     ${open && html`<${PutBack} entry=${entry} version=${wanted} revision=${revision} seen=${seen}
       then=${deletion ? values.data?.old : values.data?.now} onDone=${onChange} onClose=${() => setOpen(false)} />`}
   </section>`;
 }
 
-function title(version, before) {
+function title(version) {
   if (version.type === 'delete') return 'key.deletedAt';
-  return before?.type === 'put' ? 'key.changedAt' : 'key.createdAt';
+  return version.version === 1 ? 'key.createdAt' : 'key.changedAt';
 }
 
 /** Shows what would change before an earlier version comes back. */

@@ -2,8 +2,8 @@ import {useEffect, useState} from '../../lib.js';
 import {get} from '../../api/client.js';
 import {textOf} from '../../parts/bytes.js';
 import {useResource} from '../../parts/state.js';
-import {formatted} from './formats.js';
-import {isKubernetes, missing, readKey, readKubernetes} from './read-key.js';
+import {formatted, withoutPart} from './formats.js';
+import {PART_BYTES, isKubernetes, missing, readKey, readKubernetes} from './read-key.js';
 
 /**
  * The versions of a key, newest first.
@@ -55,7 +55,12 @@ export async function readVersion(key, version, compactRevision, signal) {
   return {value, text: found?.json ? formatted(found.json, 'yaml') : null, whole: true};
 }
 
-/** What to compare: the texts if both have one, else the bytes. */
-export const comparable = (before, after) =>
-  before.text !== null && after.text !== null
+/** What to compare: the texts if both have one, else the bytes; of both the beginning if one is not whole. */
+export function comparable(before, after) {
+  if (!before.whole || !after.whole) {
+    const [old, now] = [before, after].map(({value}) => withoutPart(value.subarray(0, PART_BYTES)));
+    return {before: old, after: now, part: true};
+  }
+  return before.text !== null && after.text !== null
     ? {before: before.text, after: after.text} : {before: before.value, after: after.value};
+}

@@ -12,8 +12,8 @@ import {link} from '../../routes.js';
 
 /**
  * @typedef {{type: string, key?: string, key64?: string, modRevision: number, time?: string}} Change
- * @typedef {{deleted: Change[], seen: Set<string>, oldest: number, to: number}} Search `seen` has the keys whose last
- *   change is known, and `to` is the newest revision that is left to read
+ * @typedef {{deleted: Change[], seen: Set<string>, oldest: number, to: number, restricted: boolean}} Search `seen` has
+ *   the keys whose last change is known, and `to` is the newest revision that is left to read
  */
 
 const STEP_REVISIONS = 2_000;
@@ -35,6 +35,7 @@ async function search(prefix, before, wanted, signal) {
   const deleted = [...before?.deleted ?? []];
   const seen = new Set(before?.seen);
   let to = before?.to ?? status.revision;
+  let restricted = before?.restricted ?? false;
   for (let step = 0; step < STEPS_MAX && to >= oldest && deleted.length < wanted; step++) {
     const first = Math.max(oldest, to - STEP_REVISIONS + 1);
     /** @type {Change[][]} */
@@ -42,6 +43,7 @@ async function search(prefix, before, wanted, signal) {
     for (let from = first; from;) {
       const {data} = await get('api/v1/changes', {prefix, from, to}, {signal});
       pages.push(data.items);
+      restricted ||= data.restricted === true;
       from = data.from;
     }
     for (const change of pages.flat().reverse()) {
@@ -51,7 +53,7 @@ async function search(prefix, before, wanted, signal) {
     }
     to = first - 1;
   }
-  return {deleted, seen, oldest, to};
+  return {deleted, seen, oldest, to, restricted};
 }
 
 /**
@@ -75,7 +77,9 @@ export function DeletedKeys({place, onClose}) {
       const more = result.to >= result.oldest || result.deleted.length > wanted;
       return html`
         <p class="quiet">${t(result.deleted.length > 0 ? 'keys.deletedHint' : 'keys.noneDeleted', {revision: result.to + 1})}</p>
+        ${result.restricted && html`<p class="quiet">${t('keys.restricted')}</p>`}
         <${Table} label=${t('keys.deletedKeys')} rows=${result.deleted.slice(0, wanted)} columns=${columns} />
+        ${result.deleted.length > wanted && html`<p>${t('keys.notShown', {count: result.deleted.length - wanted})}</p>`}
         ${more && html`<${Button} disabled=${found.loading} onClick=${() => goOn({before: result, wanted: wanted + KEYS})}>
           ${t('keys.lookFurther')}<//>`}`;
     }}<//>

@@ -1,5 +1,6 @@
 import {html, useEffect, useRef, useState} from '../../lib.js';
 import {Problem, open} from '../../api/client.js';
+import {session} from '../../api/session.js';
 import {bytes, t} from '../../i18n/text.js';
 import {fromEntry, textOf} from '../../parts/bytes.js';
 import {AsCommand} from '../../parts/command.js';
@@ -52,6 +53,7 @@ export function ExportKeys({place, onClose}) {
   return html`<${Confirm} title=${t('keys.export')} action=${t('keys.exportAction')}
       onConfirm=${write} onClose=${onClose}>
     <p>${t('keys.exportHint')}</p>
+    ${!session.all && html`<p>${t('keys.restricted')}</p>`}
     ${progress && html`<p role="status">${t('keys.exported', {count: progress.count})},
       ${' '}${bytes(progress.size)}</p>`}
     <${AsCommand} commands=${{

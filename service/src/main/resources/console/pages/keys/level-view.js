@@ -61,6 +61,7 @@ function Entries({place, level, marks, reload}) {
       <span>${t('keys.atRevision', {revision: level.revision})}</span>
       ${level.restricted && html`<span>${t('keys.restricted')}</span>`}
       ${marks.live && !problem && html`<span class="live">${t('keys.live')}</span>`}
+      ${marks.cut && html`<span>${t('keys.unmarked')}</span>`}
       ${newer && !level.complete && html`<${Button} kind="quiet" onClick=${reload}>${t('keys.newer')}<//>`}
       <${AsCommand} commands=${commandsOf(place)} />
     </div>

@@ -18,7 +18,7 @@ export function Row({place, entry, changed}) {
   const {folder, name, size, revision, lease} = entry;
   const known = place.prefix.length - crumbsOf(place.prefix, place.delimiter).rest.length;
   const href = folder ? addressOf(place, {prefix: name}) : keyAddress(name, place.revision);
-  return html`<a class="key-row" href=${href} title=${nameText(name.subarray(0, 2048))}>
+  return html`<a class="key-row" href=${href} title=${nameText(name.subarray(0, 2048)) + (name.length > 2048 ? '…' : '')}>
     <${Icon} name=${folder ? 'keys' : 'file'} />
     <span class="name">
       <${KeyName} bytes=${name.subarray(known)} />

@@ -25,7 +25,8 @@ const parametersOf = place => ({
 
 /** Searches step by step, so that the user sees hits early and can stop. */
 function useSearch(place) {
-  const [state, setState] = useState({hits: [], scanned: 0, skipped: 0, running: true, more: false, problem: null});
+  const [state, setState] = useState({hits: [], scanned: 0, skipped: 0, running: true, more: false, problem: null,
+    restricted: false, stopped: false});
   const controller = useRef(new AbortController());
   useEffect(() => {
     const {signal} = controller.current;
@@ -34,15 +35,18 @@ function useSearch(place) {
       let hits = [];
       let scanned = 0;
       let skipped = 0;
+      let restricted = false;
       let next;
       do {
         const {data} = await get('api/v1/find', {...query, continue: next}, {signal});
         hits = [...hits, ...data.items.map(item => ({...keyOf(item), fields: item.fields}))];
         skipped += (data.encrypted ?? 0) + (data.unreadable ?? 0);
         scanned += data.scanned;
+        restricted ||= data.restricted === true;
         next = data.continue;
         const full = hits.length >= HITS_MAX;
-        setState({hits, scanned, skipped, running: Boolean(next) && !full, more: Boolean(next) && full, problem: null});
+        setState({hits, scanned, skipped, running: Boolean(next) && !full, more: Boolean(next) && full, problem: null,
+          restricted, stopped: false});
       } while (next && hits.length < HITS_MAX);
     };
     run().catch(problem => {
@@ -52,14 +56,14 @@ function useSearch(place) {
   }, []);
   const stop = () => {
     controller.current.abort();
-    setState(before => ({...before, running: false}));
+    setState(before => ({...before, running: false, stopped: true}));
   };
   return {...state, stop};
 }
 
 /** The keys below a prefix that contain a text or meet conditions. @param {{place: import('./place.js').Place}} props */
 export function SearchResults({place}) {
-  const {hits, scanned, skipped, running, more, problem, stop} = useSearch(place);
+  const {hits, scanned, skipped, running, more, problem, restricted, stopped, stop} = useSearch(place);
   const options = ['both', 'key', 'value'].map(value => ({value, text: t(`keys.in.${value}`)}));
   const shown = argument(place.prefix);
   const flags = partsOf(place).map(([name, text]) => `--${name}=${text}`);
@@ -71,6 +75,8 @@ export function SearchResults({place}) {
       <span role="status">${t(more ? 'keys.firstHits' : 'keys.hits', {count: hits.length})}
         <span class="quiet"> · ${t('keys.scanned', {count: scanned})}</span></span>
       ${skipped > 0 && html`<span>${t('keys.skipped', {count: skipped})}</span>`}
+      ${restricted && html`<span>${t('keys.restricted')}</span>`}
+      ${stopped && html`<span class="warn">${t('keys.stopped')}</span>`}
       ${running && html`<${Button} kind="quiet" onClick=${stop}>${t('keys.stop')}<//>`}
       <${AsCommand} commands=${{
         metastore: ['find', '--prefix', shown, ...flags,
@@ -82,6 +88,6 @@ export function SearchResults({place}) {
     ${hits[0]?.fields && html`<${FieldTable} hits=${hits} revision=${place.revision} />`}
     ${hits.length > 0 && !hits[0].fields && html`<${RowTitles} /><${VirtualList} count=${hits.length} label=${t('keys.search')}
       row=${index => html`<${Row} place=${{...place, prefix: place.prefix}} entry=${hits[index]} />`} />`}
-    ${hits.length === 0 && !running && !problem && html`<${Empty} title=${t('keys.noHits')}>
+    ${hits.length === 0 && !running && !stopped && !problem && html`<${Empty} title=${t('keys.noHits')}>
       <p class="quiet">${t('keys.caseHint')}</p><//>`}`;
 }

@@ -30,11 +30,11 @@ export function useLevel(place) {
  * What has changed since the page was opened. A short list is loaded again by itself; a long one
  * would jump under the eyes of the user.
  *
- * @returns {{rows: Set<string>, revision: number, live: boolean}} rows as base64, the last change, and
- *   whether more will come: users may watch a prefix only if they may read all of it
+ * @returns {{rows: Set<string>, revision: number, live: boolean, cut: boolean}} rows as base64, the last change,
+ *   whether more will come (users may watch a prefix only if they may read all of it), and whether rows are missing
  */
 function useMarks(place, resource) {
-  const [marks, setMarks] = useState({rows: new Set(), revision: 0, live: !place.revision});
+  const [marks, setMarks] = useState({rows: new Set(), revision: 0, live: !place.revision, cut: false});
   const current = useRef(resource);
   current.current = resource;
   const ready = resource.data !== undefined;
@@ -42,13 +42,16 @@ function useMarks(place, resource) {
     if (!ready || place.revision) return undefined;
     const rows = new Set();
     let timer = 0;
+    let cut = false;
     const onChange = ({revision, events}) => {
       for (const event of events) {
-        if (rows.size < MARKS_MAX) rows.add(base64url(rowOf(fromEntry(event), place)));
+        const row = base64url(rowOf(fromEntry(event), place));
+        if (rows.size < MARKS_MAX) rows.add(row);
+        cut ||= !rows.has(row);
       }
       timer ||= setTimeout(() => {
         timer = 0;
-        setMarks({rows: new Set(rows), revision, live: true});
+        setMarks({rows: new Set(rows), revision, live: true, cut});
         const {data, reload} = current.current;
         if (data.complete && data.pages.length === 1) reload();
       }, RELOAD_MILLIS);

@@ -4,6 +4,7 @@ import {bytes, number, t} from '../../i18n/text.js';
 import {Chart} from '../../parts/chart.js';
 import {Select} from '../../parts/controls.js';
 import {nameText} from '../../parts/key-name.js';
+import {ProblemNotice} from '../../parts/problem-notice.js';
 import {spanOf} from '../../parts/scale.js';
 import {link} from '../../routes.js';
 
@@ -21,7 +22,7 @@ const COUNT = {figure: value => number(value), scale: short, least: 10};
 const SIZE = {figure: bytes, scale: bytes, least: 2 ** 20, binary: true};
 
 /** What this member does. Other members have figures of their own. */
-export function Activity({status, figures}) {
+export function Activity({status, figures, problem}) {
   const session = useSession();
   const [minutes, setMinutes] = useState('60');
   const {samples = [], intervalMillis = 0, member = status.member.id} = figures ?? {};
@@ -39,6 +40,7 @@ export function Activity({status, figures}) {
       ${session.all && html`<a href=${link('top')}>${t('overview.whoCauses')}</a>`}
       <${Select} quiet label=${t('overview.period')} value=${minutes} options=${periods} onChange=${setMinutes} />
     </header>
+    ${problem && html`<${ProblemNotice} problem=${problem} />`}
     <div class="charts">
       ${chart(t('overview.writes'), 'writesPerSecond', RATE)}
       ${chart(t('overview.reads'), 'readsPerSecond', RATE)}

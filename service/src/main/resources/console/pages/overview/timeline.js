@@ -2,6 +2,7 @@ import {html, useState} from '../../lib.js';
 import {sentences, t} from '../../i18n/text.js';
 import {Button} from '../../parts/controls.js';
 import {nameText} from '../../parts/key-name.js';
+import {ProblemNotice} from '../../parts/problem-notice.js';
 import {Clock, clockText} from '../../parts/revision-time.js';
 import {escaped} from '../../parts/unseen.js';
 import {downSince, folded} from './events.js';
@@ -33,14 +34,18 @@ function textOf({kind, message, facts}) {
 /**
  * What has happened to the cluster.
  *
- * @param {{events: ClusterEvent[]|undefined}} props
+ * @param {import('../../api/recent.js').Events} props
  */
-export function Timeline({events}) {
+export function Timeline({items: events = [], missing = [], cut = [], problem}) {
   const [all, setAll] = useState(false);
-  if (!events?.length) return null;
+  const gaps = sentences(
+    missing.length > 0 && t('timeline.missing', {names: missing.map(nameText).join(', ')}),
+    cut.length > 0 && t('timeline.cut', {kinds: cut.join(', ')}));
+  if (events.length === 0 && !gaps && !problem) return null;
   const rows = all ? events.map(event => ({event, earlier: 0})) : folded(events).slice(0, ROWS);
   return html`<section class="section">
     <h2>${t('timeline.title')}</h2>
+    ${problem && html`<${ProblemNotice} problem=${problem} />`}
     <ol class="timeline" aria-label=${t('timeline.title')}>${rows.map(({event, earlier}) => html`<li>
       <${Clock} at=${event.time} />
       <i class=${`dot ${TONES[event.level] ?? 'quiet'}`}></i>
@@ -50,6 +55,7 @@ export function Timeline({events}) {
     </li>`)}</ol>
     ${(all || events.length > rows.length) && html`<${Button} kind="quiet" onClick=${() => setAll(!all)}>
       ${all ? t('timeline.fewer') : t('timeline.all', {count: events.length})}<//>`}
+    ${gaps && html`<p class="quiet">${gaps}</p>`}
   </section>`;
 }
 

@@ -9,11 +9,12 @@ import {operands} from '../../parts/operands.js';
 import {Empty, State, useResource} from '../../parts/state.js';
 import {link} from '../../routes.js';
 import {argument} from '../keys/place.js';
+import {More} from './more.js';
 
 /**
  * @typedef {{keys: number, liveBytes: number, versions: number, historyBytes: number}} Sizes
  * @typedef {{space: Sizes}} Row
- * @typedef {{complete: boolean, approximate: boolean, readBytes: number, total: Sizes, prefixes: Row[]}} Result
+ * @typedef {{complete: boolean, approximate: boolean, cut: boolean, readBytes: number, total: Sizes, prefixes: Row[]}} Result
  */
 
 const ROWS = 30;
@@ -23,11 +24,12 @@ const ROWS = 30;
  *
  * @param {{view: import('../top.js').View}} props
  */
-export function Space({view: {prefix = new Uint8Array()}}) {
+export function Space({view}) {
+  const {prefix = new Uint8Array(), limit = ROWS} = view;
   const [partial, setPartial] = useState(/** @type {Result|undefined} */ (undefined));
   const space = useResource(async signal => {
     for (;;) {
-      const {data} = await get('api/v1/top/space', {prefix, limit: ROWS}, {signal});
+      const {data} = await get('api/v1/top/space', {prefix, limit}, {signal});
       setPartial(data.complete ? undefined : data);
       if (data.complete) return data;
     }
@@ -39,12 +41,13 @@ export function Space({view: {prefix = new Uint8Array()}}) {
       <${Button} disabled=${space.loading} onClick=${space.reload}>${t('top.measureAgain')}<//>
       <span role="status">${reading && t('top.reading', {size: bytes(reading.readBytes)})}</span>
       <${AsCommand} commands=${{
-        metastore: ['top', '--space', ...operands(...(shown ? [shown] : []))],
-        curl: {path: 'api/v1/top/space', query: {prefix: shown}},
+        metastore: ['top', '--space', `--limit=${limit}`, ...operands(...(shown ? [shown] : []))],
+        curl: {path: 'api/v1/top/space', query: {prefix: shown, limit}},
       }} />
     </div>
     <${State} of=${{...space, data: reading ?? space.data}}>
-      ${(/** @type {Result} */ result) => html`<${Prefixes} result=${result} above=${prefix} />`}<//>`;
+      ${(/** @type {Result} */ result) => html`<${Prefixes} result=${result} above=${prefix} />
+        ${result.cut && html`<${More} view=${view} />`}`}<//>`;
 }
 
 /** @param {{result: Result, above: Uint8Array}} props */

@@ -9,6 +9,7 @@ import {operands} from '../../parts/operands.js';
 import {Empty, State, useResource} from '../../parts/state.js';
 import {go, link} from '../../routes.js';
 import {argument} from '../keys/place.js';
+import {More} from './more.js';
 
 /**
  * @typedef {import('../top.js').View} View
@@ -16,7 +17,7 @@ import {argument} from '../keys/place.js';
  * @typedef {{user: string, address: string, api?: string, load: Load}} Client
  * @typedef {{range?: boolean, load: Load}} Keys a key or a prefix
  * @typedef {{seconds: number, approximate: boolean, total: Load, members: {id: string, name: string, state: string}[],
- *   clients: Client[], connections: Client[], prefixes: Keys[], keys: Keys[]}} Top
+ *   clients: Client[], connections: Client[], prefixes: Keys[], keys: Keys[], cut?: string[]}} Top
  * @typedef {{name: unknown, load: Load, nested?: boolean}} Row
  */
 
@@ -30,13 +31,14 @@ const SECONDS = ['3', '10', '60'];
  * @param {string} seconds
  * @param {boolean} paused
  */
-function useMeasurements({prefix, client, sort}, seconds, paused) {
+function useMeasurements({prefix, client, sort, limit}, seconds, paused) {
   // Nobody wants to wait for the first figures.
   const first = useRef(seconds === SECONDS[0]);
   const top = useResource(signal => {
     const interval = `${first.current ? 1 : seconds}s`;
     first.current = false;
-    return get('api/v1/top', {interval, prefix, client, sort}, {signal, timeoutMillis: (Number(seconds) + 20) * 1000});
+    return get('api/v1/top', {interval, prefix, client, sort, limit},
+      {signal, timeoutMillis: (Number(seconds) + 20) * 1000});
   });
   useEffect(() => {
     if (paused || top.loading || top.problem) return undefined;
@@ -55,7 +57,7 @@ function useMeasurements({prefix, client, sort}, seconds, paused) {
  * @param {{view: View}} props
  */
 export function Traffic({view}) {
-  const {prefix, client, sort} = view;
+  const {prefix, client, sort, limit} = view;
   const seconds = SECONDS.find(known => known === view.interval) ?? SECONDS[0];
   const [paused, setPaused] = useState(false);
   const top = useMeasurements(view, seconds, paused);
@@ -73,8 +75,8 @@ export function Traffic({view}) {
         ${t(paused ? 'changes.resume' : 'changes.pause')}<//>
       <${AsCommand} commands=${{
         metastore: ['top', `--interval=${interval}`, ...(sort ? [`--sort=${sort}`] : []),
-          ...(client ? [`--client=${client}`] : []), ...(shown ? operands(shown) : [])],
-        curl: {path: 'api/v1/top', query: {interval, sort, client, prefix: shown}},
+          ...(limit ? [`--limit=${limit}`] : []), ...(client ? [`--client=${client}`] : []), ...(shown ? operands(shown) : [])],
+        curl: {path: 'api/v1/top', query: {interval, sort, limit, client, prefix: shown}},
       }} />
     </div>
     ${!top.data && !top.problem
@@ -84,7 +86,9 @@ export function Traffic({view}) {
 
 /** @param {{top: Top, view: View}} props */
 function Lists({top, view}) {
-  const {total} = top;
+  const {total, cut = []} = top;
+  /** @param {string[]} lists */
+  const more = (...lists) => lists.some(list => cut.includes(list)) && html`<${More} view=${view} />`;
   const missing = top.members.filter(({state}) => state !== 'counted');
   /** @param {Keys} row @param {string} field */
   const keys = (row, field) => {
@@ -103,9 +107,10 @@ function Lists({top, view}) {
         <p class="top-total">${sentences(t('top.total', {
           requests: rate(total.requests), writes: rate(total.writes), bytes: size(total.bytes), events: rate(total.events),
         }), top.approximate && t('top.approximate'))}</p>
-        <${List} title=${t('top.clients')} total=${total} rows=${clientRows(top, view)} />
-        <${List} title=${t('top.keys')} total=${total} rows=${top.keys.map(row => keys(row, 'key'))} />
-        <${List} title=${t('top.prefixes')} total=${total} rows=${top.prefixes.map(row => keys(row, 'prefix'))} />`}`;
+        <${List} title=${t('top.clients')} total=${total} rows=${clientRows(top, view)} />${more('clients', 'connections')}
+        <${List} title=${t('top.keys')} total=${total} rows=${top.keys.map(row => keys(row, 'key'))} />${more('keys')}
+        <${List} title=${t('top.prefixes')} total=${total} rows=${top.prefixes.map(row => keys(row, 'prefix'))} />
+        ${more('prefixes')}`}`;
 }
 
 /**
