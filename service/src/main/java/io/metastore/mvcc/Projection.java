@@ -22,18 +22,10 @@ final class Projection {
     }
 
     /**
-     * Returns the version as it appears in the response. A keys-only response has no values. Like
-     * in etcd, it has no leases either, unless it is sorted by value: only then does etcd read the
-     * whole record.
+     * Returns the version as it appears in the response. A keys-only response lacks nothing but the
+     * values. etcd 3.7 also leaves out the leases, by which clients recognize a held lock.
      */
     static KeyValue apply(RangeRequest request, KeyValue version) {
-        if (!request.getKeysOnly()) {
-            return version;
-        }
-        KeyValue.Builder stripped = version.toBuilder().setValue(ByteString.EMPTY);
-        if (request.getSortTarget() != SortTarget.VALUE) {
-            stripped.setLease(0);
-        }
-        return stripped.build();
+        return request.getKeysOnly() ? version.toBuilder().clearValue().build() : version;
     }
 }

@@ -5,7 +5,6 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeRequest.SortOrder;
-import io.metastore.api.etcdserverpb.RangeRequest.SortTarget;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.mvccpb.Event.EventType;
 import io.metastore.api.mvccpb.KeyValue;
@@ -206,12 +205,6 @@ final class HistoryModel {
     }
 
     private static KeyValue strip(RangeRequest request, KeyValue kv) {
-        if (!request.getKeysOnly()) {
-            return kv;
-        }
-        KeyValue.Builder stripped = kv.toBuilder().clearValue();
-        return request.getSortTarget() == SortTarget.VALUE
-                ? stripped.build()
-                : stripped.clearLease().build();
+        return request.getKeysOnly() ? kv.toBuilder().clearValue().build() : kv;
     }
 }

@@ -116,12 +116,12 @@ final class RangeTest {
     }
 
     @Test
-    void keys_only_drops_the_lease_unless_sorted_by_value() {
+    void keys_only_has_the_lease() {
         RangeRequest.Builder request =
                 RangeRequest.newBuilder().setKey(bytes("d")).setKeysOnly(true);
 
         assertThat(fixture.range(request).getKvs(0).getValue()).isEmpty();
-        assertThat(fixture.range(request).getKvs(0).getLease()).isZero();
+        assertThat(fixture.range(request).getKvs(0).getLease()).isEqualTo(77);
         assertThat(fixture.range(request.setSortTarget(SortTarget.VALUE)).getKvs(0).getLease())
                 .isEqualTo(77);
     }

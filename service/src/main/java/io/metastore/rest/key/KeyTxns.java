@@ -3,7 +3,6 @@ package io.metastore.rest.key;
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
-import io.metastore.api.etcdserverpb.RangeRequest.SortTarget;
 import io.metastore.api.etcdserverpb.ResponseOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
@@ -33,13 +32,8 @@ final class KeyTxns {
                                 .setIgnoreLease(put.lease().keep())
                                 .setPrevKv(put.prevKv()));
         if (readable) {
-            // Without this order, etcd leaves out the lease.
             txn.addSuccessBuilder()
-                    .setRequestRange(
-                            RangeRequest.newBuilder()
-                                    .setKey(put.key())
-                                    .setKeysOnly(true)
-                                    .setSortTarget(SortTarget.VALUE));
+                    .setRequestRange(RangeRequest.newBuilder().setKey(put.key()).setKeysOnly(true));
         }
         return txn.build();
     }
