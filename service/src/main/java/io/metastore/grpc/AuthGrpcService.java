@@ -57,7 +57,11 @@ public final class AuthGrpcService extends AuthGrpc.AuthImplBase {
     @Override
     public void authenticate(
             AuthenticateRequest request, StreamObserver<AuthenticateResponse> observer) {
-        Calls.answer(observer, () -> signIn.authenticate(request, calls.client().anonymous()));
+        Calls.answer(
+                observer,
+                () ->
+                        calls.client()
+                                .callAnonymously(caller -> signIn.authenticate(request, caller)));
     }
 
     @Override

@@ -7,18 +7,19 @@ import io.grpc.stub.StreamObserver;
 import io.metastore.api.EtcdException;
 import io.metastore.api.GrpcErrors;
 import io.metastore.grpc.interceptor.Presented;
+import io.metastore.message.EventLoops;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.UnavailableException;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.StandbyException;
+import io.netty.channel.EventLoop;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -129,9 +130,9 @@ final class Calls {
     static final class CallClient {
         private final Callers callers;
         private final Presented presented;
-        private final Executor eventLoop;
+        private final EventLoop eventLoop;
 
-        CallClient(Callers callers, Presented presented, Executor eventLoop) {
+        CallClient(Callers callers, Presented presented, EventLoop eventLoop) {
             this.callers = callers;
             this.presented = presented;
             this.eventLoop = eventLoop;
@@ -140,22 +141,26 @@ final class Calls {
         /**
          * Passes the caller of a request to an operation.
          *
-         * @return the result of the operation; fails with an {@code EtcdException} if the client's
-         *     credentials are wrong, and with whatever the operation throws, so that a fault ends
-         *     this call alone
+         * @return the result of the operation, on the event loop; fails with an {@code
+         *     EtcdException} if the client's credentials are wrong, and with whatever the operation
+         *     throws, so that a fault ends this call alone
          */
         <T> CompletionStage<T> call(Function<Caller, CompletionStage<T>> work) {
             Function<Caller, CompletionStage<T>> operation =
                     presented.acceptsStandby() ? work.compose(Caller::acceptingStandby) : work;
-            return callers.mustSignIn()
-                    ? callers.authenticate(presented.credentials(), presented.origin(), eventLoop)
-                            .thenCompose(operation)
-                    : Failures.inStage(() -> operation.apply(anonymous()));
+            if (!callers.mustSignIn()) {
+                return callAnonymously(operation);
+            }
+            return EventLoops.completeOn(
+                    eventLoop,
+                    callers.authenticate(presented.credentials(), presented.origin(), eventLoop)
+                            .thenCompose(operation));
         }
 
-        /** The caller of a request for which credentials do not count. */
-        Caller anonymous() {
-            return callers.anonymous(presented.origin(), eventLoop);
+        /** Like {@link #call}, for a request for which credentials do not count. */
+        <T> CompletionStage<T> callAnonymously(Function<Caller, CompletionStage<T>> work) {
+            Caller caller = callers.anonymous(presented.origin(), eventLoop);
+            return EventLoops.completeOn(eventLoop, Failures.inStage(() -> work.apply(caller)));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.rest.resource;
 
+import io.metastore.message.EventLoops;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.exchange.Failed;
@@ -151,7 +152,7 @@ public record Handover(Call call, String path, String variable, Object body, int
                     response.getEntity() instanceof Throwable failure
                             ? Failed.of(exchange, failure)
                             : Resources.reply(handover.status(), response.getEntity());
-            reply.send(exchange);
+            EventLoops.run(exchange.eventLoop(), () -> reply.send(exchange));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.rest.routing;
 
+import io.metastore.message.EventLoops;
 import io.metastore.message.MessageWork;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
@@ -83,7 +84,8 @@ public final class RestHandler implements Handler<RoutingContext> {
         } catch (RuntimeException e) {
             reply = CompletableFuture.failedFuture(e);
         }
-        reply.whenComplete((ready, failure) -> send(exchange, ready, failure));
+        EventLoops.completeOn(exchange.eventLoop(), reply)
+                .whenComplete((ready, failure) -> send(exchange, ready, failure));
     }
 
     private CompletionStage<? extends Reply> answer(Exchange exchange) {
