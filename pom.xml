@@ -59,6 +59,7 @@
          tar:///path/of/base.tar, which needs no registry. -->
     <jib.skip>true</jib.skip>
     <image.base>eclipse-temurin:17-jre</image.base>
+    <image.options>@/app/jvm.options</image.options>
     <image.prefix>metastore/</image.prefix>
 
     <jraft.version>1.4.1</jraft.version>
@@ -386,7 +387,7 @@
               <!-- Where Jib would put classes and jars; the packaged program holds them already. -->
               <appRoot>/unpackaged</appRoot>
               <mainClass>none</mainClass>
-              <entrypoint>java,@/app/jvm.options,-jar,/app/quarkus-run.jar</entrypoint>
+              <entrypoint>java,${image.options},-jar,/app/quarkus-run.jar</entrypoint>
               <workingDirectory>/app</workingDirectory>
               <user>10001:10001</user>
             </container>

@@ -73,6 +73,8 @@ END
 maven -pl operator -am
 add_operator
 use_class_archive "$work/metastore-service"
+# As the launcher does for this Java.
+echo -XX:TrimNativeHeapInterval=60000 >>"$work/metastore-service/jvm.options"
 use_class_archive "$work/metastore-operator"
 maven -pl service,operator -am -Pown-java -Dmaven.main.skip -Dquarkus.build.skip \
     "com.google.cloud.tools:jib-maven-plugin:$goal" "-Dimage.program=$work" \

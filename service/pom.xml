@@ -401,6 +401,18 @@
       </properties>
     </profile>
     <profile>
+      <!-- What ./metastore adds for the Java of the default base. Another base may not know these options. -->
+      <id>default-base</id>
+      <activation>
+        <property>
+          <name>!image.base</name>
+        </property>
+      </activation>
+      <properties>
+        <image.options>@/app/jvm.options,-XX:TrimNativeHeapInterval=60000,-XX:-G1UsePreventiveGC</image.options>
+      </properties>
+    </profile>
+    <profile>
       <!-- Benchmarks in the place of the tests; src/test/README.md has the commands. -->
       <id>benchmarks</id>
       <properties>

@@ -100,6 +100,32 @@ class LauncherTest {
         assertThat(said).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "17+35, false, true",
+        "17.0.8.1+1, false, true",
+        "17.0.9+9, true, true",
+        "17.0.15+6, true, true",
+        "19.0.2+7, false, true",
+        "20.0.2+9, false, false",
+        "21+35-LTS, false, false",
+        "21.0.1+12-LTS, true, false",
+        "25+36, true, false"
+    })
+    void each_java_gets_only_options_that_it_knows(String build, boolean trims, boolean early)
+            throws Exception {
+        release(build);
+        archiveOf(build, build.startsWith("25") ? "metastore.aot" : "metastore.jsa");
+        calls("server");
+
+        List<String> calls = calls("backup", "run", "there");
+
+        assertThat(calls).hasSize(2).allMatch(call -> call.contains("TrimNativeHeap") == trims);
+        assertThat(calls.get(0).contains("G1UsePreventiveGC")).isEqualTo(early);
+        assertThat(calls + Files.readString(Path.of("src/main/jvm/jvm.options")))
+                .doesNotContain("IgnoreUnrecognized");
+    }
+
     /** A member's JVM would have the options of the file, and the first flag would start one. */
     @Test
     void a_link_named_etcdctl_is_a_client() throws Exception {
