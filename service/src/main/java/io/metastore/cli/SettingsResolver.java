@@ -21,11 +21,14 @@ import org.jspecify.annotations.Nullable;
 final class SettingsResolver {
     private static final String FILE = "config-file";
 
+    private final boolean reloading;
     private final List<String> warnings = new ArrayList<>();
     private @Nullable Path configFile;
     private @Nullable Path overrideFile;
 
-    private SettingsResolver() {}
+    private SettingsResolver(boolean reloading) {
+        this.reloading = reloading;
+    }
 
     /**
      * Resolves the settings of a server.
@@ -39,25 +42,24 @@ final class SettingsResolver {
             List<String> arguments,
             Map<String, String> environment,
             Map<String, String> properties) {
-        return resolve(arguments, environment, properties, null);
+        return new SettingsResolver(false).resolve(arguments, environment, properties, null);
     }
 
     /**
      * @param overrides stand in for the content of the override file
      */
-    private static ServerSettings resolve(
+    private ServerSettings resolve(
             List<String> arguments,
             Map<String, String> environment,
             Map<String, String> properties,
             @Nullable Map<String, String> overrides) {
-        var resolver = new SettingsResolver();
-        var merged = resolver.merge(arguments, environment, properties);
-        resolver.override(merged, overrides);
-        ExperimentalSettings.replace(merged, resolver.warnings);
-        merged.values().forEach(resolver::judge);
+        var merged = merge(arguments, environment, properties);
+        override(merged, overrides);
+        ExperimentalSettings.replace(merged, warnings);
+        merged.values().forEach(this::judge);
         linesForPrograms(merged);
         var expanded = ShortForms.expand(merged);
-        PeerListenUrls.complete(expanded, resolver.warnings);
+        PeerListenUrls.complete(expanded, warnings);
         Map<String, String> values = new LinkedHashMap<>();
         Map<String, String> origins = new LinkedHashMap<>();
         expanded.forEach(
@@ -65,18 +67,19 @@ final class SettingsResolver {
                     values.put(name, given.value());
                     origins.put(name, given.origin());
                 });
-        if (resolver.configFile != null) {
+        if (configFile != null) {
             // As in etcd, a file with listen addresses does not need advertised ones.
             Setting advertised = SettingsTable.named("advertise-client-urls");
             values.putIfAbsent(advertised.name(), advertised.defaultText());
         }
-        return ServerSettings.of(values, origins, resolver.warnings)
+        return ServerSettings.of(values, origins, warnings)
                 .from(
-                        resolver.configFile,
-                        resolver.overrideFile,
+                        configFile,
+                        overrideFile,
                         other -> {
                             ServerSettings again =
-                                    resolve(arguments, environment, properties, other);
+                                    new SettingsResolver(true)
+                                            .resolve(arguments, environment, properties, other);
                             return new SettingsFiles.Reading(again.node(), again.warnings());
                         });
     }
@@ -106,6 +109,12 @@ final class SettingsResolver {
         if (file != null && !file.value().isEmpty()) {
             configFile = Path.of(file.value());
             SettingSource content = ConfigFile.read(FILE, configFile);
+            // A failed template leaves such a file, which would reset all settings.
+            if (reloading
+                    && content.settings().values().stream()
+                            .allMatch(given -> given.value().isEmpty())) {
+                throw new SettingException("%s has no settings".formatted(configFile));
+            }
             warnings.addAll(content.warnings());
             return new LinkedHashMap<>(content.settings());
         }

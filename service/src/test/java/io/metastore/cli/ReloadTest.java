@@ -26,6 +26,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reloads with real files and the real resolver, but without a node. */
 final class ReloadTest {
@@ -72,12 +75,19 @@ final class ReloadTest {
         startWith("name: a\nmax-txn-ops: 5\nold-key: 1\n");
 
         var response =
-                reload("name: hidden\nwarning-apply-duration: 1.5s\nold-key: 1\nlog-levl: debug\n");
+                reload(
+                        """
+                        name: a
+                        initial-cluster-token: hidden
+                        warning-apply-duration: 1.5s
+                        old-key: 1
+                        log-levl: debug
+                        """);
 
         assertThat(response.getChangedList())
                 .map(each -> each.getName() + " " + each.getPrevious() + " " + each.getValue())
                 .containsExactly("max-txn-ops 5 128", "warning-apply-duration 100ms 1.5s");
-        assertThat(response.getNeedRestartList()).containsExactly("name");
+        assertThat(response.getNeedRestartList()).containsExactly("initial-cluster-token");
         assertThat(response.getWarningsList())
                 .singleElement()
                 .asString()
@@ -85,7 +95,8 @@ final class ReloadTest {
         assertThat(response.toString()).doesNotContain("hidden");
         assertThat(reloads.changed())
                 .isEqualTo(Map.of("name", "a", "warning-apply-duration", "PT1.5S"));
-        assertThat(Eventually.get(reloads.reload()).getNeedRestartList()).containsExactly("name");
+        assertThat(Eventually.get(reloads.reload()).getNeedRestartList())
+                .containsExactly("initial-cluster-token");
         assertThat(reloads.needingRestart()).isOne();
     }
 
@@ -127,6 +138,52 @@ final class ReloadTest {
         Files.delete(file);
         reload("max-txn-ops: 5\n");
         assertThat(reloads.hasSucceeded()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "\uFEFF\r\n",
+                "# name: a\n",
+                "{}",
+                "---\n",
+                "null",
+                "name:\nmax-txn-ops: \"\"\n",
+                "client-transport-security: {}\n",
+                "error: the template has failed\n"
+            })
+    void a_file_without_settings_is_refused(String content) throws Exception {
+        startWith("max-txn-ops: 5\n");
+        var before = current.get();
+
+        assertThatThrownBy(() -> reload(content))
+                .hasMessageContainingAll("stay as they are", file + " has no settings");
+        reloads.reloadUnasked();
+        thread.submit(() -> {}).get();
+
+        assertThat(current.get()).isSameAs(before);
+        assertThat(reloads.hasSucceeded()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{name: b, data-dir: d}|name is \"b\", not \"a\"",
+                "{data-dir: d}|name is \"default\", not \"a\"",
+                "{name: a, data-dir: e}|data-dir is",
+                "{name: a}|data-dir is"
+            })
+    void a_file_for_another_member_is_refused(String content, String reason) throws Exception {
+        startWith("{name: a, data-dir: d, max-txn-ops: 5}");
+        var before = current.get();
+
+        assertThatThrownBy(() -> reload(content))
+                .hasMessageContainingAll(file + " is for another member", reason);
+
+        assertThat(current.get()).isSameAs(before);
+        assertThat(reload("{name: a, data-dir: ./d/}").getChangedList()).hasSize(1);
     }
 
     @Test

@@ -177,6 +177,7 @@ public final class Reloads implements RunningSettings, AutoCloseable {
                             .formatted(file));
         }
         SettingsFiles.Reading read = files.reader().read(overrides);
+        requireSameMember(current.get().member(), read.config().member());
         NodeConfig next = NodeConfigMapping.reloaded(current.get(), read.config());
         var response =
                 differences(current.get().values(), read.config().values())
@@ -185,6 +186,22 @@ public final class Reloads implements RunningSettings, AutoCloseable {
                 .filter(warning -> !files.warningsAtStart().contains(warning))
                 .forEach(response::addWarnings);
         return new Plan(next, response.addAllWarnings(review.apply(next)).build());
+    }
+
+    private void requireSameMember(NodeConfig.Member running, NodeConfig.Member read) {
+        requireSame("name", running.name(), read.name());
+        requireSame(
+                "data-dir",
+                running.dataDirectory().toAbsolutePath().normalize(),
+                read.dataDirectory().toAbsolutePath().normalize());
+    }
+
+    private void requireSame(String setting, Object running, Object read) {
+        if (!running.equals(read)) {
+            throw new SettingException(
+                    "%s is for another member: its %s is \"%s\", not \"%s\"; if you mean to change it, restart the member"
+                            .formatted(files.configFile(), setting, read, running));
+        }
     }
 
     /** Only reloadable settings show their values, which are numbers and fixed words. */

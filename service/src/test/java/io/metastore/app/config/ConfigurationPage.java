@@ -59,7 +59,9 @@ final class ConfigurationPage {
             - The settings that are marked "reloadable" [below](#all-settings) change at once. The others keep their values until the
               next start. `GET /api/v1/settings` shows the values in effect.
             - If anything in the file is invalid, nothing changes, and the error names the setting or the line. Correct the file: the
-              member would not start with it. A reload also refuses to lower the quota below the size of the data.
+              member would not start with it.
+            - A reload also refuses a configuration file without settings, one with another `name` or `data-dir`, and a quota below the
+              size of the data.
             - A lower limit rejects new connections, calls and watchers. It ends none that exist.
             - A larger quota does not clear the alarm NOSPACE. Run `metastore alarm disarm` when all members have it.
             - A new retention counts from the reload, as it does from a start: with `1h`, the next compaction is an hour later.
