@@ -894,7 +894,7 @@ components:
         application/x-ndjson: { schema: {} }
         application/octet-stream: { schema: {} }
     Events:
-      description: Messages "change", "progress", "compacted" and "revoked", until one side leaves.
+      description: Messages "change", "progress", "compacted", "revoked" and "canceled", until one side leaves.
       content: { text/event-stream: { schema: {} } }
     Problem:
       description: The request was refused or failed.

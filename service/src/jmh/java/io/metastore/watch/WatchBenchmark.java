@@ -10,6 +10,9 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.mvcc.Change;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
+import io.metastore.mvcc.PreviousVersions;
+import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.kv.WatchPages;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -62,7 +65,7 @@ public class WatchBenchmark {
                 new WatchEnvironment(
                         new NoHistory(),
                         at -> ResponseHeader.newBuilder().setRevision(at).build(),
-                        Runnable::run,
+                        new WatchPages(new MessageMemory(1 << 20, 0, 0, () -> 0), Runnable::run),
                         new Random(7));
         hub = new WatchHub(environment, WatchLimits.defaults(), revision);
         switch (audience) {
@@ -130,7 +133,7 @@ public class WatchBenchmark {
     /** No watcher of this benchmark is ever behind. */
     private static final class NoHistory implements History {
         @Override
-        public HistoryPage read(HistoryRequest request) {
+        public HistoryPage read(HistoryRequest request, PreviousVersions previous) {
             throw new IllegalStateException("nobody is behind");
         }
 

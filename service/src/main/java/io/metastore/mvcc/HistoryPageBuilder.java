@@ -1,6 +1,7 @@
 package io.metastore.mvcc;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.EtcdError;
 import io.metastore.api.mvccpb.Event.EventType;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Direction;
@@ -11,26 +12,41 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Collects changes, revision by revision, until a page is full. */
+/**
+ * Collects changes, revision by revision, until a page is full.
+ *
+ * <p>One revision may delete all keys. If its previous versions alone are more than a page, it must
+ * be the first revision of its page, and takes memory for them. So a reader that fails for lack of
+ * memory has got everything before this revision.
+ */
 final class HistoryPageBuilder {
-    /**
-     * A page contains whole revisions, and one revision may delete all keys. Beyond this size,
-     * changes come without their previous versions, as if those had been compacted.
-     */
-    static final long PREVIOUS_BYTES_MAX = 16 << 20;
+    /** A message has at most 2 GiB, also as JSON. */
+    private static final long PREVIOUS_BYTES_MAX = 1 << 30;
 
     private final View view;
     private final HistoryRequest request;
     private final long compactRevision;
+    private final PreviousVersions previousVersions;
     private final List<Change> changes = new ArrayList<>();
     private long main;
     private int revisions;
     private long bytes;
 
-    HistoryPageBuilder(View view, HistoryRequest request, long compactRevision) {
+    private long takenBytes;
+
+    // These are about the revision that was admitted last.
+    private int firstChange;
+    private long previousBytes;
+
+    HistoryPageBuilder(
+            View view,
+            HistoryRequest request,
+            long compactRevision,
+            PreviousVersions previousVersions) {
         this.view = view;
         this.request = request;
         this.compactRevision = compactRevision;
+        this.previousVersions = previousVersions;
     }
 
     /**
@@ -46,22 +62,52 @@ final class HistoryPageBuilder {
         }
         main = revision;
         revisions++;
+        firstChange = changes.size();
+        previousBytes = 0;
         return true;
     }
 
-    /** Adds the change that was admitted last, if its key is in the range. */
-    void add(ChangeKind kind, KeyValue stored) {
+    /**
+     * Adds the change that was admitted last, if its key is in the range.
+     *
+     * @return false if its revision needs a page of its own. This page then ends before it
+     */
+    boolean add(ChangeKind kind, KeyValue stored) {
         if (!request.range().contains(stored.getKey())) {
-            return;
+            return true;
         }
         KeyValue version =
                 kind == ChangeKind.PUT ? stored : stored.toBuilder().setModRevision(main).build();
-        KeyValue previous =
-                request.prevKv() && bytes < PREVIOUS_BYTES_MAX ? previous(version) : null;
         EventType type = kind == ChangeKind.PUT ? EventType.PUT : EventType.DELETE;
-        changes.add(new Change(type, version, previous));
+        Change change = new Change(type, version, null);
+        KeyValue previous =
+                request.prevKv() && previousVersions.wanted().test(change)
+                        ? previous(version)
+                        : null;
+        if (previous != null && !makeRoom(previous.getSerializedSize())) {
+            changes.subList(firstChange, changes.size()).clear();
+            return false;
+        }
+        changes.add(previous == null ? change : new Change(type, version, previous));
         bytes += version.getSerializedSize();
-        bytes += previous == null ? 0 : previous.getSerializedSize();
+        return true;
+    }
+
+    private boolean makeRoom(int moreBytes) {
+        bytes += moreBytes;
+        previousBytes += moreBytes;
+        if (previousBytes <= request.bytesMax()) {
+            return true;
+        }
+        if (main > request.fromRevision()) {
+            return false;
+        }
+        if (previousBytes > PREVIOUS_BYTES_MAX) {
+            throw EtcdError.ANSWER_TOO_LARGE.exception();
+        }
+        previousVersions.room().take(previousBytes - takenBytes);
+        takenBytes = previousBytes;
+        return true;
     }
 
     HistoryPage build(long next) {

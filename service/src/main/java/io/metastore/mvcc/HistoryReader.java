@@ -31,13 +31,23 @@ public final class HistoryReader {
      *     compact revision itself is still readable
      */
     public HistoryPage read(HistoryRequest request) {
+        return read(request, PreviousVersions.ALL);
+    }
+
+    /**
+     * Like {@link #read(HistoryRequest)}, with only some previous versions and within a limit.
+     *
+     * @throws EtcdException also what the room throws, or ANSWER_TOO_LARGE, if the previous
+     *     versions of the first revision do not fit
+     */
+    public HistoryPage read(HistoryRequest request, PreviousVersions previous) {
         try (ReadTxn txn = store.read()) {
             if (request.fromRevision() < txn.compactRevision()) {
                 throw new EtcdException(EtcdError.COMPACTED);
             }
             long to = Math.min(request.toRevision(), txn.revision());
             HistoryPageBuilder page =
-                    new HistoryPageBuilder(txn.view(), request, txn.compactRevision());
+                    new HistoryPageBuilder(txn.view(), request, txn.compactRevision(), previous);
             if (to < request.fromRevision() || request.range().isEmpty()) {
                 return page.build(Math.max(to + 1, request.fromRevision()));
             }
@@ -54,10 +64,11 @@ public final class HistoryReader {
         try (Cursor cursor = view.scan(Keyspace.HISTORY, start, end, Direction.FORWARD)) {
             while (cursor.next()) {
                 long main = HistoryKey.main(cursor.key());
-                if (!page.admits(main)) {
+                if (!page.admits(main)
+                        || !page.add(
+                                HistoryKey.kind(cursor.key()), Records.parse(cursor.value()))) {
                     return page.build(main);
                 }
-                page.add(HistoryKey.kind(cursor.key()), Records.parse(cursor.value()));
             }
         }
         return page.build(to + 1);
@@ -72,11 +83,12 @@ public final class HistoryReader {
         try (Cursor cursor = view.scan(Keyspace.INDEX, newest, behindOldest, Direction.BACKWARD)) {
             while (cursor.next()) {
                 long main = IndexKey.main(cursor.key());
-                if (!page.admits(main)) {
+                ChangeKind kind = ChangeKind.ofRow(cursor.value());
+                if (!page.admits(main)
+                        || !page.add(
+                                kind, Records.at(view, main, IndexKey.sub(cursor.key()), kind))) {
                     return page.build(main);
                 }
-                ChangeKind kind = ChangeKind.ofRow(cursor.value());
-                page.add(kind, Records.at(view, main, IndexKey.sub(cursor.key()), kind));
             }
         }
         return page.build(to + 1);

@@ -13,6 +13,7 @@ import io.metastore.node.admission.SpaceGuards;
 import io.metastore.node.auth.Authentication;
 import io.metastore.node.disk.DirectoryFigures;
 import io.metastore.node.kv.MessageMemory;
+import io.metastore.node.kv.WatchPages;
 import io.metastore.node.lease.LeaseExpirer;
 import io.metastore.node.lock.Waiters;
 import io.metastore.node.maintenance.BackupService;
@@ -175,7 +176,7 @@ public final class Node implements AutoCloseable {
 
     private WatchHub createWatchHub() {
         var random = new SplittableRandom(environment.randomLongs().getAsLong());
-        var replays = environment.executors().replays();
+        var replays = new WatchPages(messages, environment.executors().replays());
         return new WatchHub(
                 new WatchEnvironment(stores.history(guard), replication.headers(), replays, random),
                 settings.watches(),

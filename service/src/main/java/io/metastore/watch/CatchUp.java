@@ -1,8 +1,10 @@
 package io.metastore.watch;
 
+import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.Change;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
+import io.metastore.mvcc.PreviousVersions;
 import io.metastore.mvcc.row.KeyRange;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,20 +52,23 @@ record CatchUp(List<Member> members, long toRevision) {
         return members.isEmpty() ? null : new CatchUp(members, toRevision);
     }
 
-    /** Reads one page. Runs on the catch-up executor. */
-    Result read(History history, WatchLimits limits) {
-        HistoryPage page = history.read(request(limits));
+    /** Reads one page. Called by {@link PageReads}. */
+    Result read(History history, WatchLimits limits, AnswerRoom room) {
+        RangeIndex<Member> index = new RangeIndex<>();
+        members.forEach(member -> index.add(member.watcher().spec().range(), member));
+        var previous = new PreviousVersions(change -> wantsPrevious(index, change), room);
+        HistoryPage page = history.read(request(limits), previous);
         if (page.nextRevision() <= fromRevision() || page.nextRevision() > toRevision + 1) {
             throw new IllegalStateException(
                     "history covered up to revision %d when asked for %d to %d"
                             .formatted(page.nextRevision(), fromRevision(), toRevision));
         }
-        return new Result(this, deliveries(page, limits), page.nextRevision());
+        return new Result(this, deliveries(page, index, limits), page.nextRevision());
     }
 
-    /** The result of a read that found nothing. It moves no cursor. */
-    Result nothing() {
-        return new Result(this, List.of(), fromRevision());
+    /** The same read for only its first watcher. */
+    CatchUp first() {
+        return new CatchUp(members.subList(0, 1), toRevision);
     }
 
     /** The first revision to read. */
@@ -86,9 +91,17 @@ record CatchUp(List<Member> members, long toRevision) {
                 limits.catchUpBytesMax());
     }
 
-    private List<Delivery> deliveries(HistoryPage page, WatchLimits limits) {
-        RangeIndex<Member> index = new RangeIndex<>();
-        members.forEach(member -> index.add(member.watcher().spec().range(), member));
+    /** A read covers the keys between the ranges of its watchers too. */
+    private static boolean wantsPrevious(RangeIndex<Member> index, Change change) {
+        boolean[] wanted = {false};
+        index.forEachMatch(
+                change.kv().getKey(),
+                member -> wanted[0] |= member.wants(change) && member.watcher().spec().prevKv());
+        return wanted[0];
+    }
+
+    private static List<Delivery> deliveries(
+            HistoryPage page, RangeIndex<Member> index, WatchLimits limits) {
         List<Delivery> deliveries = new ArrayList<>();
         Map<Watcher, Delivery> last = new HashMap<>();
         for (Change change : page.changes()) {
@@ -98,7 +111,7 @@ record CatchUp(List<Member> members, long toRevision) {
                     change.kv().getKey(),
                     member -> {
                         Watcher watcher = member.watcher();
-                        if (revision < member.cursor() || !watcher.spec().wants(change.type())) {
+                        if (!member.wants(change)) {
                             return;
                         }
                         Delivery delivery = last.get(watcher);
@@ -115,7 +128,11 @@ record CatchUp(List<Member> members, long toRevision) {
     }
 
     /** A watcher and its cursor when the read was planned. */
-    record Member(Watcher watcher, long cursor) {}
+    record Member(Watcher watcher, long cursor) {
+        boolean wants(Change change) {
+            return change.revision() >= cursor && watcher.spec().wants(change.type());
+        }
+    }
 
     /**
      * The result of a read.

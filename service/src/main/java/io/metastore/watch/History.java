@@ -2,8 +2,9 @@ package io.metastore.watch;
 
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
+import io.metastore.mvcc.PreviousVersions;
 
-/** The history of the store, for watchers that are behind. Called on the catch-up executor. */
+/** The history of the store, for watchers that are behind. Called by {@link PageReads}. */
 public interface History {
     /**
      * Reads changes in order of revision and, within one, of operation.
@@ -14,9 +15,10 @@ public interface History {
      *
      * @throws io.metastore.api.EtcdException {@code COMPACTED} if {@link
      *     HistoryRequest#fromRevision()} is less than the compact revision. The compact revision
-     *     itself is still readable
+     *     itself is still readable. {@code ANSWER_TOO_LARGE} or {@code TOO_MANY_REQUESTS} if the
+     *     previous versions of the first revision do not fit into their room
      */
-    HistoryPage read(HistoryRequest request);
+    HistoryPage read(HistoryRequest request, PreviousVersions previous);
 
     /** The compact revision; less than 1 if there is none. */
     long compactRevision();

@@ -13,6 +13,7 @@ import java.util.Deque;
 final class Outbox {
     private final WatchSink sink;
     private final Deque<WatchResponse> responses = new ArrayDeque<>();
+    private final Deque<Runnable> whenSent = new ArrayDeque<>(1);
     private int answers;
 
     Outbox(WatchSink sink) {
@@ -33,6 +34,18 @@ final class Outbox {
         answers++;
     }
 
+    /** Runs a task as soon as the outbox is empty, or has been cleared. */
+    void whenSent(Runnable task) {
+        whenSent.add(task);
+        runIfEmpty();
+    }
+
+    private void runIfEmpty() {
+        while (responses.isEmpty() && !whenSent.isEmpty()) {
+            whenSent.remove().run();
+        }
+    }
+
     /** An upper bound for the answers that are not sent yet. It is 0 once the outbox is empty. */
     int answers() {
         return answers;
@@ -44,6 +57,7 @@ final class Outbox {
 
     void clear() {
         responses.clear();
+        runIfEmpty();
     }
 
     /**
@@ -58,6 +72,7 @@ final class Outbox {
                 return true;
             }
             sink.send(next);
+            runIfEmpty();
         }
         return false;
     }

@@ -1,7 +1,6 @@
 package io.metastore.watch;
 
 import io.metastore.api.etcdserverpb.ResponseHeader;
-import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 
@@ -11,12 +10,11 @@ import java.util.random.RandomGenerator;
  * @param history the history of the store
  * @param headers creates the header for a revision. The revision is 0 for watchers canceled by a
  *     compaction. Called on event loops
- * @param catchUpExecutor reads history. It must use neither the apply thread nor an event loop. It
- *     gets at most one task per stream, and a task reads at most one page
+ * @param pageReads runs the reads of history
  * @param random spreads the progress notifications over time. Used under the hub's lock
  */
 public record WatchEnvironment(
         History history,
         LongFunction<ResponseHeader> headers,
-        Executor catchUpExecutor,
+        PageReads pageReads,
         RandomGenerator random) {}

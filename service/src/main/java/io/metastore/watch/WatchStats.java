@@ -40,7 +40,7 @@ public final class WatchStats {
         return events.get();
     }
 
-    /** Watchers refused because there were too many. */
+    /** Watchers refused because there were too many, or canceled for the size of their events. */
     public long refusals() {
         return refusals.sum();
     }

@@ -6,9 +6,12 @@ import io.metastore.api.WatchCancelReason;
 import io.metastore.api.etcdserverpb.WatchCancelRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.mvcc.row.KeyRange;
+import io.metastore.watch.PageReads.Held;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,16 @@ public final class WatchStream {
     /** Why a watcher was refused when there are as many as there may be. */
     public static final String TOO_MANY_WATCHERS = "mvcc: too many watchers";
 
+    /** Why a watcher is canceled at a revision whose previous values exceed the memory. */
+    public static final String PREVIOUS_TOO_LARGE = "mvcc: previous values are too large";
+
+    private static final String TOO_LARGE =
+            PREVIOUS_TOO_LARGE
+                    + " at revision %d; watch from there without them, watch fewer keys, or raise"
+                    + " message-memory-bytes";
+
+    private static final Logger LOG = Logger.getLogger(WatchStream.class);
+
     private final WatchHub hub;
     private final WatchLimits limits;
     private final Wiring wiring;
@@ -44,7 +57,7 @@ public final class WatchStream {
     private boolean reading;
 
     /** A page that waits until the client has received everything before it. */
-    private CatchUp.@Nullable Result page;
+    private @Nullable Held<CatchUp.Result> page;
 
     /** True until the stream has checked which watchers may continue. Set by any thread. */
     private volatile boolean permissionsChanged;
@@ -129,6 +142,10 @@ public final class WatchStream {
             watchers.all().forEach(Watcher::markRemoved);
             hub.remove(this, watchers.all());
             outbox.clear();
+            if (page != null) {
+                page.release().run();
+                page = null;
+            }
         }
     }
 
@@ -254,47 +271,77 @@ public final class WatchStream {
     }
 
     /** Appends a page of history and advances its watchers. */
-    private void append(CatchUp.Result read) {
-        read.deliveries().forEach(this::append);
-        hub.advance(read);
+    private void append(Held<CatchUp.Result> read) {
+        read.page().deliveries().forEach(this::append);
+        outbox.whenSent(read.release());
+        hub.advance(read.page());
         page = null;
         reading = false;
     }
 
     private void read(CatchUp catchUp) {
         reading = true;
+        History history = hub.environment().history();
         try {
-            hub.environment().catchUpExecutor().execute(() -> readPage(catchUp));
+            hub.environment()
+                    .pageReads()
+                    .run(room -> catchUp.read(history, limits, room))
+                    .whenComplete(
+                            (read, failure) ->
+                                    later(
+                                            failure == null
+                                                    ? () -> onPage(read)
+                                                    : () -> onFailure(catchUp, failure)));
         } catch (RejectedExecutionException e) {
-            // The executor has room for one task per stream, so it rejects a task only when the
-            // node stops.
             fail(EtcdError.STOPPED);
         }
     }
 
-    /** Runs on the catch-up executor. */
-    private void readPage(CatchUp catchUp) {
-        History history = hub.environment().history();
-        try {
-            CatchUp.Result result = catchUp.read(history, limits);
-            later(() -> onPage(result));
-        } catch (EtcdException e) {
-            long compactRevision = history.compactRevision();
-            if (e.error() != EtcdError.COMPACTED || compactRevision <= catchUp.fromRevision()) {
-                failLater(e.error() == EtcdError.COMPACTED ? EtcdError.CORRUPT : e.error());
-                throw e;
-            }
-            hub.compacted(compactRevision);
-            later(() -> onPage(catchUp.nothing()));
-        } catch (RuntimeException e) {
-            failLater(EtcdError.CORRUPT);
-            throw e;
+    private void onPage(Held<CatchUp.Result> read) {
+        if (closed) {
+            read.release().run();
+        } else {
+            page = read;
+            pump();
         }
     }
 
-    private void onPage(CatchUp.Result read) {
-        page = read;
+    /** No cursor has moved, so the watchers that remain read again. */
+    private void onFailure(CatchUp catchUp, Throwable failure) {
+        if (closed) {
+            return;
+        }
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        EtcdError error = cause instanceof EtcdException known ? known.error() : null;
+        long compactRevision = hub.environment().history().compactRevision();
+        reading = false;
+        if (error == EtcdError.COMPACTED && compactRevision > catchUp.fromRevision()) {
+            hub.compacted(compactRevision);
+        } else if (error == EtcdError.ANSWER_TOO_LARGE) {
+            onTooLarge(catchUp);
+        } else if (cause instanceof RejectedExecutionException) {
+            fail(EtcdError.STOPPED);
+        } else if (error != EtcdError.TOO_MANY_REQUESTS) {
+            fail(error == null || error == EtcdError.COMPACTED ? EtcdError.CORRUPT : error);
+            LOG.error("a watcher cannot read the history", cause);
+        }
         pump();
+    }
+
+    /** Only a watcher whose own events are too large is canceled. */
+    private void onTooLarge(CatchUp catchUp) {
+        if (catchUp.members().size() > 1) {
+            read(catchUp.first());
+            return;
+        }
+        Watcher watcher = catchUp.members().get(0).watcher();
+        if (!watcher.removed()) {
+            // Its earlier events have left the inbox before the read began.
+            watchers.remove(watcher.id());
+            hub.stats().refused();
+            String reason = TOO_LARGE.formatted(catchUp.fromRevision());
+            outbox.add(responses.canceled(watcher.id(), hub.remove(watcher), reason));
+        }
     }
 
     /** Ends the call with an error. */

@@ -20,6 +20,7 @@ import io.metastore.member.Identity;
 import io.metastore.member.MemberStore;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.ReadTxn;
+import io.metastore.node.kv.AmpleMemory;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.LeaseClock;
@@ -92,7 +93,7 @@ public final class ReplicaFixture {
                         new WatchEnvironment(
                                 stores.history(new CorruptionGuard(cause -> {})),
                                 headers,
-                                Runnable::run,
+                                AmpleMemory.pages(Runnable::run),
                                 new SplittableRandom(1)),
                         WatchLimits.defaults(),
                         store.revision());

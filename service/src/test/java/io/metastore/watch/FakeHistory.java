@@ -7,6 +7,7 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.mvcc.Change;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
+import io.metastore.mvcc.PreviousVersions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +67,7 @@ final class FakeHistory implements History {
     }
 
     @Override
-    public synchronized HistoryPage read(HistoryRequest query) {
+    public synchronized HistoryPage read(HistoryRequest query, PreviousVersions previous) {
         queries.add(query);
         if (failure != null) {
             throw failure;

@@ -3,7 +3,6 @@ package io.metastore.watch;
 import static io.metastore.watch.WatchFixture.watch;
 import static io.metastore.watch.WatchFixture.watchRange;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchResponse;
@@ -180,7 +179,7 @@ class SlowStreamTest {
         fixture.history.failWith(new IllegalStateException("row of revision 2 is damaged"));
         fixture.create(watch("a").setStartRevision(2));
 
-        assertThatThrownBy(fixture::settle).hasMessageContaining("damaged");
+        fixture.settle();
         fixture.settle();
         assertThat(fixture.sink.error()).isEqualTo(EtcdError.CORRUPT);
     }

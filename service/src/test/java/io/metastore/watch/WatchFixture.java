@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.etcdserverpb.WatchCancelRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
+import io.metastore.node.kv.AmpleMemory;
 import java.util.Random;
 
 /** A hub over a fake history with one stream, everything run by hand on one thread. */
@@ -28,7 +29,8 @@ final class WatchFixture {
     }
 
     static WatchEnvironment environment(History history, ManualExecutor catchUp) {
-        return new WatchEnvironment(history, WatchFixture::header, catchUp, new Random(1));
+        return new WatchEnvironment(
+                history, WatchFixture::header, AmpleMemory.pages(catchUp), new Random(1));
     }
 
     static ResponseHeader header(long revision) {

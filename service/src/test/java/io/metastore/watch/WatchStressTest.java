@@ -6,6 +6,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.mvcc.Change;
+import io.metastore.node.kv.AmpleMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,7 +32,11 @@ class WatchStressTest {
     void streams_that_stop_and_go_miss_nothing() throws Exception {
         WatchHub hub =
                 new WatchHub(
-                        new WatchEnvironment(history, WatchFixture::header, catchUp, new Random(3)),
+                        new WatchEnvironment(
+                                history,
+                                WatchFixture::header,
+                                AmpleMemory.pages(catchUp),
+                                new Random(3)),
                         WatchFixture.limits(4),
                         1);
         List<StopAndGo> sinks = new ArrayList<>();

@@ -209,7 +209,7 @@ public final class NodeMetrics {
         meters.gauge("etcd_debugging_mvcc_watcher_total", "Watchers.", watches::watchers);
         meters.counter(
                 "metastore_watcher_refusals_total",
-                "Number of watchers refused because there were too many.",
+                "Number of watchers that were refused or canceled at a limit.",
                 watches::refusals);
         meters.gauge(
                 "etcd_debugging_mvcc_slow_watcher_total",

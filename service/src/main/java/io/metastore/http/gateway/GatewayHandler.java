@@ -66,11 +66,12 @@ public final class GatewayHandler implements Handler<RoutingContext> {
         HttpServerResponse response = request.response();
         GatewayOutput output =
                 method.answersWithStream()
-                        ? new StreamOutput(response)
+                        ? new StreamOutput(request, memory.get(), work)
                         : new UnaryOutput(request, memory.get(), work);
         BodyFlow body = new BodyFlow(request, work);
         GatewayCall<Q, S> call = new GatewayCall<>(method, setting(routing, output), body::resume);
         Drain.whenever(response, call::drained);
+        output.whenReady(call::drained);
         response.closeHandler(closed -> call.cancel());
         request.exceptionHandler(broken -> call.cancel());
         GatewayTimeout.apply(request, routing.vertx(), call);

@@ -13,6 +13,9 @@ interface GatewayOutput {
     /** An announced response has been written or discarded. */
     default void release() {}
 
+    /** Sets what runs when the output is ready again after work of its own. */
+    default void whenReady(Runnable task) {}
+
     /** The call has ended. Called once. */
     void end(Status status);
 

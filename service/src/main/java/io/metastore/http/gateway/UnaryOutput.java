@@ -25,7 +25,7 @@ final class UnaryOutput implements GatewayOutput {
     private static final int PRINTED_AT_ONCE_BYTES_MAX = 256 * 1024;
 
     /** The message and its text, which is a third longer. */
-    private static final int COPIES = 3;
+    static final int COPIES = 3;
 
     private final HttpServerRequest request;
     private final HttpServerResponse response;
@@ -55,7 +55,7 @@ final class UnaryOutput implements GatewayOutput {
         held.close();
     }
 
-    private static boolean isLarge(Message message) {
+    static boolean isLarge(Message message) {
         return message.getSerializedSize() > PRINTED_AT_ONCE_BYTES_MAX;
     }
 

@@ -4,6 +4,7 @@ import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryReader;
 import io.metastore.mvcc.HistoryRequest;
 import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.PreviousVersions;
 import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.watch.History;
 
@@ -20,8 +21,8 @@ final class StoreHistory implements History {
     }
 
     @Override
-    public HistoryPage read(HistoryRequest request) {
-        return guard.read(() -> reader.read(request));
+    public HistoryPage read(HistoryRequest request, PreviousVersions previous) {
+        return guard.read(() -> reader.read(request, previous));
     }
 
     @Override

@@ -141,9 +141,13 @@ final class EventStream implements WatchSink {
             writer.add(
                     compactRevision > 0
                             ? EventMessage.compacted(compactRevision)
-                            : EventMessage.ended("revoked", reason));
+                            : EventMessage.ended(ending(reason), reason));
             end();
         }
+    }
+
+    private static String ending(String reason) {
+        return reason.startsWith(WatchStream.PREVIOUS_TOO_LARGE) ? "canceled" : "revoked";
     }
 
     private static Problem compacted(long compactRevision) {

@@ -56,6 +56,20 @@ final class GatewayStreamTest {
     }
 
     @Test
+    void large_responses_are_whole_and_keep_their_place() throws Exception {
+        String large = create(1).replace("}}", ",\"start_revision\":\"300000\"}}");
+        try (RawRequest watch = new RawRequest(http.port(), "/v3/watch")) {
+            watch.send(large + large + create(2));
+            for (int i = 0; i < 2; i++) {
+                assertThat(JSON.readTree(watch.line())).isEqualTo(created(1));
+                JsonNode value = JSON.readTree(watch.line()).at("/result/events/0/prev_kv/value");
+                assertThat(value.binaryValue()).hasSize(300_000);
+            }
+            assertThat(JSON.readTree(watch.line())).isEqualTo(created(2));
+        }
+    }
+
+    @Test
     void small_messages_do_not_overtake_large_ones() throws Exception {
         String largeKey = "AAAA".repeat(16_500);
         StringBuilder body = new StringBuilder();

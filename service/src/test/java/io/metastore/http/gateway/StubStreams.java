@@ -44,6 +44,15 @@ final class StubStreams {
                                     .setWatchId(request.getCreateRequest().getWatchId())
                                     .setCreated(true)
                                     .build());
+                    // It responds with as many bytes as the start revision says.
+                    int bytes = (int) request.getCreateRequest().getStartRevision();
+                    if (bytes > 0) {
+                        var large = WatchResponse.newBuilder();
+                        large.addEventsBuilder()
+                                .getPrevKvBuilder()
+                                .setValue(ByteString.copyFrom(new byte[bytes]));
+                        answers.onNext(large.build());
+                    }
                 }
 
                 @Override

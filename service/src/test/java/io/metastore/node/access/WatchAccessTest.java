@@ -14,7 +14,9 @@ import io.metastore.command.Command;
 import io.metastore.log.AuditLog;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
+import io.metastore.mvcc.PreviousVersions;
 import io.metastore.node.ReplicaFixture;
+import io.metastore.node.kv.AmpleMemory;
 import io.metastore.watch.History;
 import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
@@ -43,7 +45,7 @@ class WatchAccessTest {
                         new WatchEnvironment(
                                 new NoHistory(),
                                 revision -> ResponseHeader.getDefaultInstance(),
-                                Runnable::run,
+                                AmpleMemory.pages(Runnable::run),
                                 new Random(1)),
                         WatchLimits.defaults(),
                         1);
@@ -111,7 +113,7 @@ class WatchAccessTest {
 
     private static final class NoHistory implements History {
         @Override
-        public HistoryPage read(HistoryRequest request) {
+        public HistoryPage read(HistoryRequest request, PreviousVersions previous) {
             throw new IllegalStateException("the watch begins now");
         }
 

@@ -1,11 +1,17 @@
 package io.metastore.node.kv;
 
+import java.util.concurrent.Executor;
+
 /** Memory for messages, for tests that are not about it. */
 public final class AmpleMemory {
     private AmpleMemory() {}
 
     public static MessageMemory create() {
         return new MessageMemory(Integer.MAX_VALUE, 0, 0, () -> 0);
+    }
+
+    public static WatchPages pages(Executor readers) {
+        return new WatchPages(create(), readers);
     }
 
     public static MessageMemory.Reservation open() {

@@ -43,6 +43,28 @@ final class EventStreamTest {
     }
 
     @Test
+    void a_large_deletion_has_all_previous_values() throws Exception {
+        String value = "v".repeat(1_000_000);
+        for (int i = 0; i < 20; i++) {
+            REST.put("/kv/large/" + i, value);
+        }
+        try (EventReader events =
+                EventReader.open(REST, "/api/v1/watch?prefix=large/&prevKv=true")) {
+            REST.json(
+                    "POST",
+                    "/api/v1/batch",
+                    "{\"operations\":[{\"op\":\"delete\",\"prefix\":\"large/\"}]}");
+            List<Integer> sizes = new ArrayList<>();
+            while (sizes.size() < 20) {
+                for (JsonNode change : events.change().data().get("events")) {
+                    sizes.add(change.at("/prev/value").asText().length());
+                }
+            }
+            assertThat(sizes).containsOnly(value.length());
+        }
+    }
+
+    @Test
     void a_client_that_is_cut_off_at_any_byte_sees_the_whole_history() throws Exception {
         Random random = new Random(7);
         long start = revision(REST.put("/kv/cut/start", ""));

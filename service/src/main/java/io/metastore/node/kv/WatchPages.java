@@ -1,0 +1,23 @@
+package io.metastore.node.kv;
+
+import io.metastore.mvcc.AnswerRoom;
+import io.metastore.watch.PageReads;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/** Lets watchers read history within {@link MessageMemory}, like any large response. Any thread. */
+public final class WatchPages implements PageReads {
+    private final ResponseBuilder responses;
+
+    public WatchPages(MessageMemory memory, Executor readers) {
+        this.responses = new ResponseBuilder(memory, readers);
+    }
+
+    @Override
+    public <T> CompletionStage<Held<T>> run(Function<AnswerRoom, T> read) {
+        return responses
+                .buildHeld(read)
+                .thenApply(built -> new Held<>(built.answer(), built.room()::close));
+    }
+}
