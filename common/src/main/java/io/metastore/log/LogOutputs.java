@@ -4,6 +4,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.logging.Handler;
 import java.util.logging.Level;
+import org.jboss.logmanager.ExtLogRecord;
 import org.jboss.logmanager.LogContext;
 import org.jboss.logmanager.Logger;
 import org.jboss.logmanager.handlers.OutputStreamHandler;
@@ -82,9 +84,20 @@ public final class LogOutputs {
     private static OutputStreamHandler handler(OutputStream out, LogSettings settings) {
         Layout layout = settings.json() ? new JsonLayout(false) : new TextLayout(false);
         LAYOUTS.add(layout);
-        var handler = new OutputStreamHandler(out, layout);
+        var handler =
+                new OutputStreamHandler(
+                        new ImpatientOutput(out, gap -> gapLine(layout, gap)), layout);
         handler.setAutoFlush(true);
         return handler;
+    }
+
+    private static byte[] gapLine(Layout layout, long lines) {
+        String text =
+                lines + " lines are missing here, because the log could not be written in time";
+        var record =
+                new ExtLogRecord(org.jboss.logmanager.Level.WARN, text, LogOutputs.class.getName());
+        record.setLoggerName(LogOutputs.class.getName());
+        return layout.format(record).getBytes(StandardCharsets.UTF_8);
     }
 
     private static OutputStream open(Path file, @Nullable Rotation rotation) throws IOException {
