@@ -35,6 +35,7 @@ import io.metastore.http.health.NodeProbe;
 import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
+import io.metastore.node.health.MemberHealth;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.maintenance.MaintenanceService;
@@ -82,8 +83,10 @@ final class HttpProducer {
             MaintenanceService maintenance,
             Leadership leadership,
             ClientConnections clients,
-            Callers callers) {
-        return new KvProbe(kv, maintenance, leadership, clients::areLeaving, callers.gate());
+            Callers callers,
+            MemberHealth health) {
+        return new KvProbe(
+                kv, maintenance, leadership, clients::areLeaving, callers.gate(), health);
     }
 
     @Produces
@@ -148,10 +151,15 @@ final class HttpProducer {
             Leadership leadership,
             Callers callers,
             CertificateUsers users,
-            StandbyService standby) {
+            StandbyService standby,
+            MemberHealth health) {
+        // A member that is left behind may not even learn that the leader has changed.
         var rules =
                 new CallRules(
-                        leadership::isKnown, callers::wantOrigins, users, callers.gate()::standby);
+                        () -> leadership.isKnown() && !health.isLeftBehind(),
+                        callers::wantOrigins,
+                        users,
+                        callers.gate()::standby);
         standby.status().onStandby(rules::demoted);
         return rules;
     }

@@ -6,6 +6,7 @@ import io.metastore.node.auth.AuthService;
 import io.metastore.node.auth.SignIn;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
+import io.metastore.node.health.MemberHealth;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.RepeatableWrites;
@@ -166,6 +167,12 @@ final class ServiceProducer {
     @Singleton
     WatchHub watches(Node node) {
         return node.watches();
+    }
+
+    @Produces
+    @Singleton
+    MemberHealth memberHealth(Node node) {
+        return node.health();
     }
 
     @Produces

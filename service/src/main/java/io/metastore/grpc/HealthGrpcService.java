@@ -9,6 +9,7 @@ import io.metastore.api.healthpb.HealthGrpc;
 import io.metastore.connection.ClientConnections;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.MemberGate;
+import io.metastore.node.health.MemberHealth;
 import io.quarkus.grpc.GrpcService;
 
 /** {@code grpc.health.v1.Health}: reports the server as a whole; no individual services. */
@@ -16,8 +17,10 @@ import io.quarkus.grpc.GrpcService;
 public final class HealthGrpcService extends HealthGrpc.HealthImplBase {
     private final ClientConnections clients;
     private final MemberGate gate;
+    private final MemberHealth health;
 
-    HealthGrpcService(ClientConnections clients, Callers callers) {
+    HealthGrpcService(ClientConnections clients, Callers callers, MemberHealth health) {
+        this.health = health;
         this.gate = callers.gate();
         this.clients = clients;
     }
@@ -28,7 +31,7 @@ public final class HealthGrpcService extends HealthGrpc.HealthImplBase {
             Calls.fail(observer, EtcdError.HEALTH_UNKNOWN_SERVICE.exception());
             return;
         }
-        boolean serving = gate.admitsAll() && !clients.areLeaving();
+        boolean serving = serves() && !clients.areLeaving();
         observer.onNext(status(serving ? ServingStatus.SERVING : ServingStatus.NOT_SERVING));
         observer.onCompleted();
     }
@@ -40,7 +43,7 @@ public final class HealthGrpcService extends HealthGrpc.HealthImplBase {
      */
     @Override
     public void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> observer) {
-        if (!gate.admitsAll()) {
+        if (!serves()) {
             observer.onNext(status(ServingStatus.NOT_SERVING));
             Calls.fail(observer, EtcdError.UNHEALTHY.exception());
             return;
@@ -50,6 +53,10 @@ public final class HealthGrpcService extends HealthGrpc.HealthImplBase {
                         request.getService().isEmpty()
                                 ? ServingStatus.SERVING
                                 : ServingStatus.SERVICE_UNKNOWN));
+    }
+
+    private boolean serves() {
+        return gate.admitsAll() && health.troubles().isEmpty();
     }
 
     private static HealthCheckResponse status(ServingStatus status) {

@@ -12,6 +12,7 @@ import io.metastore.node.admission.Alarms;
 import io.metastore.node.admission.SpaceGuards;
 import io.metastore.node.auth.Authentication;
 import io.metastore.node.disk.DirectoryFigures;
+import io.metastore.node.health.MemberHealth;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.WatchPages;
 import io.metastore.node.lease.LeaseExpirer;
@@ -329,6 +330,10 @@ public final class Node implements AutoCloseable {
 
     public MembershipController membership() {
         return membership;
+    }
+
+    public MemberHealth health() {
+        return membership.ownHealth();
     }
 
     public AutoRepair repair() {

@@ -96,6 +96,7 @@ public final class NodeServices {
                         node.consensus,
                         log.leadership(),
                         node.cluster(),
+                        node.health(),
                         log.headers());
         recent = recent(node);
         remoteMembers =

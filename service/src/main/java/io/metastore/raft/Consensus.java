@@ -88,6 +88,18 @@ public interface Consensus extends AutoCloseable {
     /** What this member knows at this moment. Cheap. */
     ConsensusStatus status();
 
+    /** Never waits for the disk or the state machine. */
+    default Activity activity() {
+        ConsensusStatus status = status();
+        return new Activity(status.role() == Role.LEADER, status.appliedIndex(), 0, 0);
+    }
+
+    /**
+     * While this is set, the member sends nothing as a leader or candidate, so that the others
+     * elect one of themselves. It still follows and votes. Never waits.
+     */
+    default void standAside(boolean aside) {}
+
     /** Leaves the group and releases log, sockets and threads. */
     @Override
     void close();

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.metastore.http.gateway.GatewayHandler;
 import io.metastore.http.gateway.GatewayLimits;
 import io.metastore.http.gateway.GatewayMethods;
+import io.metastore.http.health.CheckResult;
 import io.metastore.http.health.HealthObserver;
 import io.metastore.http.health.HealthRoutes;
 import io.metastore.http.health.NodeChecks;
@@ -321,5 +322,26 @@ final class HttpRoutesTest {
         public void checked(String type, String name, boolean ok) {
             observed.add(type + " " + name + " " + ok);
         }
+    }
+
+    @Test
+    void a_member_without_progress_lives_and_says_why_it_is_not_ready() throws Exception {
+        probe.progress = CheckResult.failed("its disk hangs");
+
+        HttpResponse<String> ready = http.get("/readyz");
+
+        assertThat(ready.statusCode()).isEqualTo(503);
+        assertThat(ready.body()).contains("[-]progress failed: its disk hangs\n");
+        assertThat(http.get("/health").body()).contains("NO PROGRESS: its disk hangs");
+        assertThat(http.get("/readyz?exclude=progress").statusCode()).isEqualTo(200);
+        assertThat(http.get("/livez").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void a_member_that_is_as_slow_as_the_others_is_ready_with_a_warning() throws Exception {
+        probe.progress = CheckResult.passed("its disk is slow");
+
+        assertThat(http.get("/readyz?verbose").body())
+                .endsWith("[+]progress ok, but its disk is slow\nok\n");
     }
 }

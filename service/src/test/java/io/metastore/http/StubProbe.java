@@ -1,5 +1,6 @@
 package io.metastore.http;
 
+import io.metastore.http.health.CheckResult;
 import io.metastore.http.health.NodeProbe;
 import java.util.HashSet;
 import java.util.Set;
@@ -16,6 +17,12 @@ public final class StubProbe implements NodeProbe {
     public @Nullable String servingFailure;
     public boolean hasLeader = true;
     public boolean learner;
+    public CheckResult progress = CheckResult.passed();
+
+    @Override
+    public CheckResult progress() {
+        return progress;
+    }
 
     @Override
     public CompletionStage<Void> linearizableRead() {

@@ -1,5 +1,6 @@
 package io.metastore.node;
 
+import io.metastore.raft.Activity;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
 import io.metastore.raft.GroupChange;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers what it is asked for; the test answers. */
@@ -47,6 +49,23 @@ public final class FakeConsensus implements Consensus {
     public @Nullable GroupConfiguration group;
 
     public final List<GroupChange> changes = new ArrayList<>();
+
+    public Supplier<Activity> activity = Consensus.super::activity;
+
+    /** The members that it was asked to hand over to. */
+    public final List<Long> successors = new ArrayList<>();
+
+    public boolean aside;
+
+    @Override
+    public Activity activity() {
+        return activity.get();
+    }
+
+    @Override
+    public void standAside(boolean aside) {
+        this.aside = aside;
+    }
 
     /** The barrier asked for last. */
     public CompletableFuture<Long> barrier() {
@@ -122,6 +141,7 @@ public final class FakeConsensus implements Consensus {
 
     @Override
     public CompletionStage<Void> transferLeadership(long memberId) {
+        successors.add(memberId);
         return CompletableFuture.failedFuture(new UnsupportedOperationException());
     }
 

@@ -38,6 +38,11 @@ public final class TestEnvironment implements NodeExecutors, NodeEvents {
     }
 
     @Override
+    public ScheduledExecutorService watchdog() {
+        return timer;
+    }
+
+    @Override
     public ScheduledExecutorService background() {
         return timer;
     }

@@ -115,7 +115,8 @@ final class MemberGateTest {
                         services.maintenance(),
                         node.leadership(),
                         () -> false,
-                        services.callers().gate());
+                        services.callers().gate(),
+                        node.health());
 
         await(probe.serializableRead());
         assertRejected("waits for a majority", probe.serving(), probe.linearizableRead());
@@ -158,7 +159,8 @@ final class MemberGateTest {
                         services.maintenance(),
                         node.leadership(),
                         () -> false,
-                        gate);
+                        gate,
+                        node.health());
 
         assertThat(rest.put("/kv/a", "1").statusCode()).isEqualTo(201);
         assertServed("/kv/a", "/kv", "/api/v1/members");

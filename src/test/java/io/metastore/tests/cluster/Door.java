@@ -24,6 +24,7 @@ final class Door implements AutoCloseable {
     private final Links links;
     private final BiFunction<Integer, Integer, Optional<String>> sourceOf;
     private final ServerSocket server;
+    private volatile boolean swallowing;
     private final Set<PassedConnection> connections = ConcurrentHashMap.newKeySet();
 
     /**
@@ -77,6 +78,9 @@ final class Door implements AutoCloseable {
         Link link = new Link(source.get(), member);
         PassedConnection connection = new PassedConnection(link, links, accepted);
         connections.add(connection);
+        if (swallowing) {
+            connection.lose();
+        }
         try {
             connection.run(peerPort);
         } finally {
@@ -101,6 +105,23 @@ final class Door implements AutoCloseable {
     /** Whatever is sent over the connections that there are now is swallowed. */
     void lose() {
         List.copyOf(connections).forEach(PassedConnection::lose);
+    }
+
+    /** The same for new connections too, until {@link #reopen}. */
+    void swallow() {
+        swallowing = true;
+        lose();
+    }
+
+    void reopen() {
+        if (swallowing) {
+            swallowing = false;
+            List.copyOf(connections).forEach(PassedConnection::close);
+        }
+    }
+
+    boolean leadsTo(String name) {
+        return member.equals(name);
     }
 
     @Override

@@ -70,8 +70,15 @@ public final class Launcher implements AutoCloseable {
     /** The same as {@link #startOnce}, with a network between the members. */
     public Cluster startOnceInNetwork() {
         if (once == null) {
+            prepareOnceInNetwork().start();
+        }
+        return prepareOnceInNetwork();
+    }
+
+    /** The same without starting it. */
+    public Cluster prepareOnceInNetwork() {
+        if (once == null) {
             once = prepareInNetwork();
-            once.start();
         }
         return once;
     }

@@ -79,6 +79,14 @@ public final class Network implements AutoCloseable {
         doors.forEach(Door::lose);
     }
 
+    /**
+     * Drops all traffic of the connections that others open to a member, as a wrong firewall rule
+     * would. Its own connections to them work.
+     */
+    public void dropConnectionsTo(Member member) {
+        doors.stream().filter(door -> door.leadsTo(member.name())).forEach(Door::swallow);
+    }
+
     /** Disconnects a member from all others, in both directions. */
     public void isolate(Member member) {
         others(member).forEach(other -> cutBothWays(member, other));
@@ -92,6 +100,7 @@ public final class Network implements AutoCloseable {
 
     /** Restores all links. Data that was held back arrives now. */
     public void heal() {
+        doors.forEach(Door::reopen);
         links.heal();
     }
 

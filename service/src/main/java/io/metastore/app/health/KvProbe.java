@@ -6,18 +6,23 @@ import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.http.health.CheckResult;
 import io.metastore.http.health.NodeProbe;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.MemberGate;
 import io.metastore.node.access.UnavailableException;
 import io.metastore.node.access.UnavailableException.Reason;
+import io.metastore.node.health.MemberHealth;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.runtime.StandbyException;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -26,7 +31,11 @@ public final class KvProbe implements NodeProbe {
     private static final RangeRequest READ =
             RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
 
+    /** The time for a read when the member knows of an obstacle. Probes often wait one second. */
+    private static final long HINDERED_READ_MILLIS_MAX = 500;
+
     private final KvService kv;
+    private final MemberHealth health;
     private final MaintenanceService maintenance;
     private final Leadership leadership;
     private final BooleanSupplier stopping;
@@ -40,7 +49,9 @@ public final class KvProbe implements NodeProbe {
             MaintenanceService maintenance,
             Leadership leadership,
             BooleanSupplier stopping,
-            MemberGate gate) {
+            MemberGate gate,
+            MemberHealth health) {
+        this.health = health;
         this.gate = gate;
         this.stopping = stopping;
         this.kv = kv;
@@ -52,7 +63,32 @@ public final class KvProbe implements NodeProbe {
     public CompletionStage<Void> linearizableRead() {
         return stopping.getAsBoolean()
                 ? CompletableFuture.failedStage(EtcdError.STOPPED.exception())
-                : serving().thenCompose(ok -> read(READ));
+                : serving().thenCompose(ok -> readWithLeader());
+    }
+
+    private CompletionStage<Void> readWithLeader() {
+        String problem = health.leaderProblem();
+        if (problem.isEmpty() && health.troubles().isEmpty()) {
+            return read(READ);
+        }
+        String timeout = EtcdError.TIMEOUT.message() + (problem.isEmpty() ? "" : ": " + problem);
+        return read(READ)
+                .toCompletableFuture()
+                .orTimeout(HINDERED_READ_MILLIS_MAX, TimeUnit.MILLISECONDS)
+                .exceptionallyCompose(
+                        failure ->
+                                CompletableFuture.failedStage(
+                                        failure instanceof TimeoutException
+                                                ? new TimeoutException(timeout)
+                                                : failure));
+    }
+
+    @Override
+    public CheckResult progress() {
+        List<String> troubles = health.troubles();
+        return troubles.isEmpty()
+                ? CheckResult.passed(String.join("; ", health.slowness()))
+                : CheckResult.failed(String.join("; ", troubles));
     }
 
     @Override

@@ -43,8 +43,18 @@ final class Meters {
             gauge(name, help, figure, labels);
             return;
         }
+        counter(name, help, figure, 1, labels);
+    }
+
+    /** A time that only grows. The name must end with {@code _seconds_total}. */
+    void seconds(String name, String help, LongSupplier nanos) {
+        counter(name, help, nanos, 1e9);
+    }
+
+    private void counter(
+            String name, String help, LongSupplier figure, double divisor, String... labels) {
         held.add(figure);
-        FunctionCounter.builder(name, figure, LongSupplier::getAsLong)
+        FunctionCounter.builder(name, figure, read -> read.getAsLong() / divisor)
                 .description(help)
                 .tags(labels)
                 .register(registry);

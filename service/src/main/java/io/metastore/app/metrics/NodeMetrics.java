@@ -4,6 +4,8 @@ import io.metastore.api.EtcdVersion;
 import io.metastore.api.admin.Program;
 import io.metastore.node.Node;
 import io.metastore.node.access.MemberGate;
+import io.metastore.node.health.Cause;
+import io.metastore.node.health.MemberHealth;
 import io.metastore.node.membership.AutoRepair;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.state.StateFigures;
@@ -24,6 +26,7 @@ public final class NodeMetrics {
         program(node.services().upgrades());
         leadership(node);
         placement(node);
+        health(node);
         repairs(node.repair());
         proposals(node);
         reads(node.stats());
@@ -111,6 +114,26 @@ public final class NodeMetrics {
                 "metastore_leader_priority_transfer_failures_total",
                 "Number of times that a member with a higher priority did not take over.",
                 node.membership().placement()::failures);
+    }
+
+    private void health(Node node) {
+        MemberHealth health = node.health();
+        for (Cause cause : Cause.values()) {
+            meters.flag(
+                    "metastore_member_trouble",
+                    "Whether this member is not ready because it is stuck or slow, by cause.",
+                    () -> health.hasTrouble(cause),
+                    "cause",
+                    cause.label());
+        }
+        meters.seconds(
+                "metastore_process_paused_seconds_total",
+                "Time in which the process has not run, without pauses below 50 ms.",
+                health::pausedNanos);
+        meters.counter(
+                "metastore_leader_trouble_handovers_total",
+                "Number of times that this member has given up the leadership because of a trouble.",
+                node.membership().stepAside()::handovers);
     }
 
     private void repairs(AutoRepair repair) {

@@ -88,7 +88,7 @@ public final class ChecksHandler implements Handler<RoutingContext> {
                 .thenApply(
                         result -> {
                             observer.checked(type, check.name(), result.ok());
-                            return new Line(check.name(), result);
+                            return new Line(check, result);
                         })
                 .toCompletableFuture();
     }
@@ -103,8 +103,12 @@ public final class ChecksHandler implements Handler<RoutingContext> {
         PlainText.answer(request, ok ? OK : UNAVAILABLE, body.toString());
     }
 
-    private record Line(String name, CheckResult result) {
+    private record Line(NodeCheck check, CheckResult result) {
         String text() {
+            if (check.isQuiet() && result.equals(CheckResult.passed())) {
+                return "";
+            }
+            String name = check.name();
             String warning = result.reason().isEmpty() ? "" : ", but " + result.reason();
             return result.ok()
                     ? "[+]" + name + " ok" + warning + "\n"

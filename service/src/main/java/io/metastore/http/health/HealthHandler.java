@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Serves {@code /health}. A member is healthy if there is no alarm, if it has a leader and if a
- * read succeeds. {@code exclude} ignores individual alarms, and {@code serializable=true} uses a
- * serializable read. Event loop.
+ * Serves {@code /health}. A member is healthy if there is no alarm, if it makes progress, if it has
+ * a leader and if a read succeeds. {@code exclude} ignores individual alarms, and {@code
+ * serializable=true} uses a serializable read. Event loop.
  */
 public final class HealthHandler implements Handler<RoutingContext> {
     private static final int UNAVAILABLE = 503;
@@ -53,6 +53,10 @@ public final class HealthHandler implements Handler<RoutingContext> {
             if (raised.contains(alarm) && !excluded.contains(alarm)) {
                 return failed("ALARM " + alarm);
             }
+        }
+        CheckResult progress = probe.progress();
+        if (!serializable && !progress.ok()) {
+            return failed("NO PROGRESS: " + progress.reason());
         }
         if (!serializable && !probe.hasLeader()) {
             return failed("RAFT NO LEADER");

@@ -7,6 +7,11 @@ public interface NodeCheck {
     /** The name of the check in paths, responses and metrics. */
     String name();
 
+    /** Whether a list of results leaves this one out while it has nothing to say. */
+    default boolean isQuiet() {
+        return false;
+    }
+
     /** Runs the check. The stage never fails; errors are failed results. */
     CompletionStage<CheckResult> run();
 }

@@ -34,7 +34,10 @@ public final class NodeChecks {
                                 "non_learner",
                                 () -> !probe.isRestrictedLearner(),
                                 "member is a learner"));
-        readyz = Stream.concat(ofEtcd.stream(), further.stream()).toList();
+        readyz =
+                Stream.of(ofEtcd, List.of(new Progress(probe)), further)
+                        .<NodeCheck>flatMap(List::stream)
+                        .toList();
         primary = reading("primary", probe::primary);
     }
 
@@ -82,6 +85,24 @@ public final class NodeChecks {
             cause = cause.getCause();
         }
         return String.valueOf(cause.getMessage());
+    }
+
+    /** Quiet, so that a healthy member lists the same checks as etcd. */
+    private record Progress(NodeProbe probe) implements NodeCheck {
+        @Override
+        public String name() {
+            return "progress";
+        }
+
+        @Override
+        public boolean isQuiet() {
+            return true;
+        }
+
+        @Override
+        public CompletionStage<CheckResult> run() {
+            return CompletableFuture.completedFuture(probe.progress());
+        }
     }
 
     private record NamedCheck(String name, Supplier<CompletionStage<CheckResult>> question)

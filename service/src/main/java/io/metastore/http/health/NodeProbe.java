@@ -20,6 +20,9 @@ public interface NodeProbe {
     /** Fails with the reason if the member runs but does not serve its data to clients. */
     CompletionStage<Void> serving();
 
+    /** Fails if the member is stuck, or much slower than the others. */
+    CheckResult progress();
+
     boolean hasLeader();
 
     /** Whether the member is a learner that does not serve all requests. */

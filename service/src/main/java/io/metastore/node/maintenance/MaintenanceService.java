@@ -2,6 +2,7 @@ package io.metastore.node.maintenance;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdVersion;
+import io.metastore.api.OwnErrors;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AlarmRequest.AlarmAction;
@@ -14,6 +15,7 @@ import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.node.access.Caller;
 import io.metastore.node.admission.SpaceGuards;
+import io.metastore.node.health.MemberHealth;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.Leadership;
@@ -30,6 +32,7 @@ public final class MaintenanceService {
     private final Consensus consensus;
     private final Leadership leadership;
     private final ClusterView cluster;
+    private final MemberHealth health;
     private final Headers headers;
 
     public MaintenanceService(
@@ -37,7 +40,9 @@ public final class MaintenanceService {
             Consensus consensus,
             Leadership leadership,
             ClusterView cluster,
+            MemberHealth health,
             Headers headers) {
+        this.health = health;
         this.space = space;
         this.consensus = consensus;
         this.leadership = leadership;
@@ -73,6 +78,7 @@ public final class MaintenanceService {
             response.addErrors(EtcdError.NO_LEADER.message());
         }
         alarms().forEach(alarm -> response.addErrors(text(alarm)));
+        health.troubles().forEach(trouble -> response.addErrors(OwnErrors.NOT_READY + trouble));
         return response.build();
     }
 

@@ -2,6 +2,7 @@ package io.metastore.node.membership;
 
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.peer.ProgressResponse;
+import java.util.List;
 
 /**
  * What a member says about itself.
@@ -13,6 +14,7 @@ import io.metastore.peer.ProgressResponse;
  * @param dataBytesInUse the part of it that defragmentation would keep
  * @param roundTripNanos how long its response took; 0 for this member
  * @param leaderPriority its {@code --leader-priority}
+ * @param troubles why it cannot do its work; empty if it can
  */
 public record MemberReport(
         String version,
@@ -21,7 +23,8 @@ public record MemberReport(
         long dataBytes,
         long dataBytesInUse,
         long roundTripNanos,
-        int leaderPriority) {
+        int leaderPriority,
+        List<String> troubles) {
     static MemberReport of(ProgressResponse progress, long committedIndex, long roundTripNanos) {
         return new MemberReport(
                 progress.getVersion(),
@@ -30,6 +33,7 @@ public record MemberReport(
                 progress.getDataBytes(),
                 progress.getDataBytesInUse(),
                 roundTripNanos,
-                Placement.priorityOf(progress));
+                Placement.priorityOf(progress),
+                progress.getTroublesList());
     }
 }

@@ -1,6 +1,7 @@
 package io.metastore.node.membership;
 
 import io.metastore.api.etcdserverpb.AlarmMember;
+import io.metastore.node.health.MemberHealth;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.LinearizableReads;
@@ -41,6 +42,8 @@ public final class MembershipController {
     private final RemovalDetector removal;
     private final LeadershipTransfer transfer;
     private final LeaderPlacement placement;
+    private final MemberHealth ownHealth;
+    private final StepAside stepAside;
     private volatile boolean stopping;
 
     public MembershipController(
@@ -67,6 +70,8 @@ public final class MembershipController {
                 new LeadershipTransfer(
                         cluster, leadership, consensus, timer, rules.timeoutMillis());
         placement = new LeaderPlacement(cluster, health, leadership, this::moveTo, environment);
+        ownHealth = new MemberHealth(environment);
+        stepAside = new StepAside(cluster, health, ownHealth, leadership, consensus, environment);
     }
 
     private CompletionStage<Void> moveTo(long successor) {
@@ -89,7 +94,8 @@ public final class MembershipController {
                 new ClusterMonitor(cluster, health, leadership, alarms, environment);
         CorruptMembers corrupt =
                 new CorruptMembers(cluster, health, leadership, this::moveTo, clearCorrupt);
-        timer.every(PeerHealth.TICK_MILLIS, health::tick);
+        environment.watchdog().every(PeerHealth.TICK_MILLIS, health::tick);
+        environment.watchdog().every(MemberHealth.TICK_MILLIS, stepAside::tick);
         timer.every(RemovalDetector.TICK_MILLIS, removal::tick);
         timer.every(ClusterMonitor.TICK_MILLIS, monitor::tick);
         published.thenRun(
@@ -146,11 +152,23 @@ public final class MembershipController {
 
     /** What this member tells the others about itself as a possible leader. */
     public ProgressResponse candidacy(boolean diskHasRoom) {
-        LeaderFitness running = diskHasRoom ? LeaderFitness.FIT : LeaderFitness.DISK_FULL;
+        LeaderFitness withRoom = ownHealth.isHeldUp() ? LeaderFitness.HELD_UP : LeaderFitness.FIT;
+        LeaderFitness running = diskHasRoom ? withRoom : LeaderFitness.DISK_FULL;
         return ProgressResponse.newBuilder()
                 .setLeaderPriority(cluster.leaderPriority())
                 .setLeaderFitness(stopping ? LeaderFitness.STOPPING : running)
+                .addAllUnreachedMemberIds(health.unreached())
+                .addAllTroubles(ownHealth.troubles())
                 .build();
+    }
+
+    /** Whether this member can do its work. */
+    public MemberHealth ownHealth() {
+        return ownHealth;
+    }
+
+    public StepAside stepAside() {
+        return stepAside;
     }
 
     public LeaderPlacement placement() {

@@ -17,11 +17,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Which of the other members respond, since when, and how much of the log they have applied. Each
- * is asked every {@link #TICK_MILLIS}. The timer asks, any thread reads.
+ * is asked every {@link #TICK_MILLIS}. The watchdog thread asks, any thread reads.
  */
 final class PeerHealth {
     /** How often a member is asked, unless it still owes the previous response. */
@@ -39,14 +39,9 @@ final class PeerHealth {
      *     number of entries would mean too much in an idle cluster and too little in a busy one
      */
     private record Contact(
-            long sinceNanos,
-            long roundTripNanos,
-            ProgressResponse progress,
-            long ownIndex,
-            boolean keepsUp) {
+            long roundTripNanos, ProgressResponse progress, long ownIndex, boolean keepsUp) {
         static final Contact NONE =
-                new Contact(
-                        0, 0, ProgressResponse.newBuilder().setAppliedIndex(-1).build(), 0, false);
+                new Contact(0, ProgressResponse.newBuilder().setAppliedIndex(-1).build(), 0, false);
 
         long appliedIndex() {
             return progress.getAppliedIndex();
@@ -70,6 +65,13 @@ final class PeerHealth {
     private final Map<Long, Contact> contacts = new ConcurrentHashMap<>();
 
     private final Map<Long, PeerStats> stats = new ConcurrentHashMap<>();
+
+    /** When the last request was sent to each member that has not answered it. */
+    private final Map<Long, Long> failedNanos = new ConcurrentHashMap<>();
+
+    /** Since when each member has responded, apart from single requests. */
+    private final Map<Long, Long> respondsSinceNanos = new ConcurrentHashMap<>();
+
     private final Set<Long> asked = ConcurrentHashMap.newKeySet();
 
     PeerHealth(
@@ -84,22 +86,46 @@ final class PeerHealth {
     }
 
     void tick() {
-        List<Member> others = cluster.others();
-        contacts.keySet().removeIf(id -> others.stream().noneMatch(other -> other.getID() == id));
-        stats.keySet().removeIf(id -> others.stream().noneMatch(other -> other.getID() == id));
-        others.stream().mapToLong(Member::getID).filter(asked::add).forEach(this::ask);
+        List<Long> others = cluster.others().stream().map(Member::getID).toList();
+        Stream.of(contacts, stats, failedNanos, respondsSinceNanos)
+                .forEach(known -> known.keySet().retainAll(others));
+        others.stream().filter(asked::add).forEach(this::ask);
     }
 
     private void ask(long id) {
         long askedNanos = nanoTime.getAsLong();
-        long ownIndex = consensus.status().appliedIndex();
+        long ownIndex = consensus.activity().appliedIndex();
         requests.progress(id)
                 .whenComplete(
                         (progress, failure) -> {
                             long roundTripNanos = nanoTime.getAsLong() - askedNanos;
                             measure(id, failure == null, roundTripNanos);
-                            update(id, failure == null ? progress : null, roundTripNanos, ownIndex);
+                            if (failure == null) {
+                                responded(id, askedNanos);
+                                update(id, progress, roundTripNanos, ownIndex);
+                            } else {
+                                failed(id, askedNanos);
+                            }
+                            asked.remove(id);
                         });
+    }
+
+    /**
+     * The member came up at some time since it was asked before. The earliest counts, so that it is
+     * healthy no later than {@link #HEALTHY_MILLIS} after it began to serve.
+     */
+    private void responded(long id, long askedNanos) {
+        Long failed = failedNanos.remove(id);
+        respondsSinceNanos.putIfAbsent(
+                id, failed != null ? failed : askedNanos - 2 * TICK_MILLIS * 1_000_000);
+    }
+
+    /** A busy member may be late once. Only a second failure in a row is a gap. */
+    private void failed(long id, long askedNanos) {
+        contacts.remove(id);
+        if (failedNanos.put(id, askedNanos) != null) {
+            respondsSinceNanos.remove(id);
+        }
     }
 
     private void measure(long id, boolean responded, long nanos) {
@@ -111,18 +137,27 @@ final class PeerHealth {
         }
     }
 
-    private void update(
-            long id, @Nullable ProgressResponse progress, long roundTripNanos, long ownIndex) {
-        if (progress == null) {
-            contacts.remove(id);
-        } else {
-            Contact before = contacts.get(id);
-            long since = before == null ? nanoTime.getAsLong() : before.sinceNanos();
-            long due = before == null ? ownIndex : before.ownIndex();
-            boolean keepsUp = progress.getAppliedIndex() >= due;
-            contacts.put(id, new Contact(since, roundTripNanos, progress, ownIndex, keepsUp));
-        }
-        asked.remove(id);
+    private void update(long id, ProgressResponse progress, long roundTripNanos, long ownIndex) {
+        Contact before = contacts.get(id);
+        long due = before == null ? ownIndex : before.ownIndex();
+        boolean keepsUp = progress.getAppliedIndex() >= due;
+        contacts.put(id, new Contact(roundTripNanos, progress, ownIndex, keepsUp));
+    }
+
+    /** The members that have not answered the last request. */
+    Set<Long> unreached() {
+        return failedNanos.keySet();
+    }
+
+    /** Whether a member that responds says that another one does not respond to it. */
+    boolean failsToReach(long id, long otherId) {
+        Contact contact = contacts.get(id);
+        return contact != null && contact.progress().getUnreachedMemberIdsList().contains(otherId);
+    }
+
+    /** The highest index that a member that responds has applied; 0 if none responds. */
+    long highestAppliedIndex() {
+        return contacts.values().stream().mapToLong(Contact::appliedIndex).max().orElse(0);
     }
 
     /** How each of the other members has responded since this member started. */
@@ -137,9 +172,10 @@ final class PeerHealth {
 
     /** Whether the member has responded for {@link #HEALTHY_MILLIS}. */
     boolean isHealthy(long id) {
-        Contact contact = contacts.get(id);
-        return contact != null
-                && nanoTime.getAsLong() - contact.sinceNanos() >= HEALTHY_MILLIS * 1_000_000;
+        Long sinceNanos = respondsSinceNanos.get(id);
+        return isActive(id)
+                && sinceNanos != null
+                && nanoTime.getAsLong() - sinceNanos >= HEALTHY_MILLIS * 1_000_000;
     }
 
     /** The last responses of the healthy members, by id. */

@@ -45,6 +45,11 @@ public record NodeEnvironment(
         return scheduler(executors.timer());
     }
 
+    /** The thread that watches the others and the disk. */
+    public TaskScheduler watchdog() {
+        return scheduler(executors.watchdog());
+    }
+
     /** The thread that refreshes the sizes of files, disks and state. */
     public TaskScheduler background() {
         return scheduler(executors.background());

@@ -8,6 +8,9 @@ public interface NodeExecutors extends AutoCloseable {
     /** One thread for short tasks. */
     ScheduledExecutorService timer();
 
+    /** One thread that watches the others and the disk. It must wait for none of them. */
+    ScheduledExecutorService watchdog();
+
     /** One thread that refreshes the sizes of files, disks and state. */
     ScheduledExecutorService background();
 

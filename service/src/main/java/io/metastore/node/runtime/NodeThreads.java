@@ -21,6 +21,7 @@ final class NodeThreads implements NodeExecutors {
     private static final long STOP_SECONDS_MAX = 10;
 
     private final ScheduledExecutorService timer = scheduled("metastore-timer");
+    private final ScheduledExecutorService watchdog = scheduled("metastore-watchdog");
     private final ScheduledExecutorService background = scheduled("metastore-background");
     private final ScheduledExecutorService compaction = scheduled("metastore-compaction");
     private final ExecutorService snapshots = single("metastore-snapshot");
@@ -55,6 +56,11 @@ final class NodeThreads implements NodeExecutors {
     @Override
     public ScheduledExecutorService timer() {
         return timer;
+    }
+
+    @Override
+    public ScheduledExecutorService watchdog() {
+        return watchdog;
     }
 
     @Override
@@ -110,6 +116,7 @@ final class NodeThreads implements NodeExecutors {
     @Override
     public void close() {
         ExecutorService[] all = {
+            watchdog,
             timer,
             background,
             compaction,

@@ -2,7 +2,6 @@ package io.metastore.raft.jraft;
 
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Node;
-import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import io.metastore.raft.GroupChange;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -22,12 +22,15 @@ import java.util.stream.Collectors;
 /** Changes that a leader makes to the configuration of its group. Any thread. */
 final class GroupChanges {
     private final Node node;
+    private final Executor threads;
     private final long intervalMillis;
 
     /**
+     * @param threads call the library, whose lock may be held by a thread that hangs
      * @param intervalMillis time between two empty entries while a new voter catches up
      */
-    GroupChanges(Node node, long intervalMillis) {
+    GroupChanges(Node node, Executor threads, long intervalMillis) {
+        this.threads = threads;
         this.node = node;
         this.intervalMillis = intervalMillis;
     }
@@ -39,7 +42,7 @@ final class GroupChanges {
      */
     CompletionStage<GroupConfiguration> committed() {
         return attempt(done -> node.removeLearners(List.of(PeerIds.peerId(PeerIds.NONE)), done))
-                .thenApply(unused -> current());
+                .thenApplyAsync(unused -> current(), threads);
     }
 
     private GroupConfiguration current() {
@@ -92,19 +95,16 @@ final class GroupChanges {
      * done.
      */
     CompletionStage<Void> transfer(long memberId) {
-        try {
-            Status status = node.transferLeadershipTo(PeerIds.peerId(memberId));
-            return status.isOk()
-                    ? CompletableFuture.completedStage(null)
-                    : CompletableFuture.failedStage(
-                            new NotLeaderException("no transfer: " + status.getErrorMsg()));
-        } catch (IllegalStateException e) {
-            return CompletableFuture.failedStage(new NotLeaderException("closing", e));
-        }
+        return attempt(done -> done.run(node.transferLeadershipTo(PeerIds.peerId(memberId))));
     }
 
-    private static CompletionStage<Void> attempt(Consumer<Closure> action) {
+    private CompletionStage<Void> attempt(Consumer<Closure> action) {
         var answer = new CompletableFuture<Void>();
+        threads.execute(() -> run(action, answer));
+        return answer.minimalCompletionStage();
+    }
+
+    private static void run(Consumer<Closure> action, CompletableFuture<Void> answer) {
         try {
             action.accept(
                     status -> {
@@ -112,14 +112,12 @@ final class GroupChanges {
                             answer.complete(null);
                         } else {
                             answer.completeExceptionally(
-                                    new NotLeaderException(
-                                            "configuration: " + status.getErrorMsg()));
+                                    new NotLeaderException("refused: " + status.getErrorMsg()));
                         }
                     });
         } catch (IllegalStateException | IllegalArgumentException e) {
             // The node is closing, or the change does not fit the current configuration.
             answer.completeExceptionally(e);
         }
-        return answer.minimalCompletionStage();
     }
 }

@@ -1,8 +1,8 @@
 package io.metastore.raft.jraft;
 
-import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import io.metastore.level.Level;
+import io.metastore.raft.Activity;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
@@ -183,18 +183,13 @@ public final class JRaftConsensus implements Consensus {
                     new IllegalArgumentException("peer call of " + request.length + " bytes"));
         }
         RunningNode node = running;
-        PeerId leader = node == null ? PeerId.emptyPeer() : node.leader();
-        if (node == null || leader.isEmpty()) {
+        long leader = node == null ? PeerIds.NONE : node.leaderId();
+        if (node == null || leader == PeerIds.NONE) {
             return refused("no leader");
         }
-        return node.isSelf(leader)
+        return leader == config.self().id()
                 ? callSelf(() -> node.handler().handleAsLeader(request), timeoutMillis)
-                : node.peerCalls()
-                        .call(
-                                PeerIds.idOf(leader),
-                                PeerRequests.CALL_LEADER,
-                                request,
-                                timeoutMillis);
+                : node.peerCalls().call(leader, PeerRequests.CALL_LEADER, request, timeoutMillis);
     }
 
     @Override
@@ -270,6 +265,20 @@ public final class JRaftConsensus implements Consensus {
     public ConsensusStatus status() {
         RunningNode node = running;
         return node == null ? NOT_STARTED : node.status();
+    }
+
+    @Override
+    public Activity activity() {
+        RunningNode node = running;
+        return node == null ? Consensus.super.activity() : node.activity();
+    }
+
+    @Override
+    public void standAside(boolean aside) {
+        RunningNode node = running;
+        if (node != null) {
+            node.standAside(aside);
+        }
     }
 
     @Override

@@ -1,40 +1,62 @@
 package io.metastore.raft.jraft;
 
-import com.alipay.sofa.jraft.core.NodeImpl;
 import io.metastore.raft.ConsensusStatus;
 import io.metastore.raft.Role;
 import io.metastore.raft.jraft.network.PeerIds;
 import io.metastore.raft.jraft.storage.VoteFile;
+import java.util.function.Supplier;
 
-/** Builds a member's {@link ConsensusStatus} from the parts of the library. Any thread. */
+/**
+ * Builds a member's {@link ConsensusStatus} from the parts of the library. While the library is
+ * blocked, the leader and the indexes are the last known ones. Any thread.
+ */
 final class NodeStatus {
-    private final NodeImpl node;
+    private final GuardedNode node;
     private final StateMachineDriver driver;
     private final VoteFile voteFile;
+    private volatile long lastLeaderId = PeerIds.NONE;
+    private volatile long lastAppliedIndex;
 
-    NodeStatus(NodeImpl node, StateMachineDriver driver, VoteFile voteFile) {
+    NodeStatus(GuardedNode node, StateMachineDriver driver, VoteFile voteFile) {
         this.node = node;
         this.driver = driver;
         this.voteFile = voteFile;
     }
 
     ConsensusStatus read() {
-        boolean active = node.getNodeState().isActive() && driver.failure() == null;
-        if (!active) {
+        if (!node.getNodeState().isActive() || driver.failure() != null) {
             return stopped();
         }
+        long applied = appliedIndex();
+        return new ConsensusStatus(
+                role(),
+                leaderId(),
+                voteFile.getTerm(),
+                Math.max(applied, index(node::getLastCommittedIndex)),
+                applied,
+                Math.max(applied, index(node::getLastLogIndex)));
+    }
+
+    /** {@link PeerIds#NONE} if no leader is known. */
+    long leaderId() {
+        long id = node.unlessBlocked(() -> PeerIds.idOf(node.getLeaderId()), lastLeaderId);
+        lastLeaderId = id;
+        return id;
+    }
+
+    /** Includes the library's own entries, which the driver does not see. */
+    long appliedIndex() {
+        long applied = Math.max(lastAppliedIndex, index(node::getLastAppliedLogIndex));
+        lastAppliedIndex = applied;
+        return Math.max(applied, driver.appliedIndex().get());
+    }
+
+    private long index(Supplier<Long> getter) {
         try {
-            long applied = Math.max(driver.appliedIndex().get(), node.getLastAppliedLogIndex());
-            return new ConsensusStatus(
-                    role(),
-                    PeerIds.idOf(node.getLeaderId()),
-                    voteFile.getTerm(),
-                    Math.max(applied, node.getLastCommittedIndex()),
-                    applied,
-                    Math.max(applied, node.getLastLogIndex()));
+            return node.unlessBlocked(getter, 0L);
         } catch (IllegalStateException e) {
-            // The library stopped between two of these calls.
-            return stopped();
+            // The library has not started yet, or has stopped.
+            return 0;
         }
     }
 
@@ -44,7 +66,7 @@ final class NodeStatus {
                 Role.STOPPED, PeerIds.NONE, voteFile.getTerm(), applied, applied, applied);
     }
 
-    private Role role() {
+    Role role() {
         return switch (node.getNodeState()) {
             case STATE_LEADER, STATE_TRANSFERRING -> Role.LEADER;
             case STATE_CANDIDATE -> Role.CANDIDATE;

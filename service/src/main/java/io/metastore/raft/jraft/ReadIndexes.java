@@ -1,7 +1,6 @@
 package io.metastore.raft.jraft;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
-import com.alipay.sofa.jraft.entity.PeerId;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.NotLeaderException;
@@ -12,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Obtains read indexes for linearizable reads. A leader asks the library, which asks a majority
@@ -26,12 +26,18 @@ final class ReadIndexes {
     private final ConsensusConfig config;
     private final NodeImpl node;
     private final StateMachineDriver driver;
+    private final LongSupplier leaderId;
     private final AppliedIndex applied;
     private final PeerCalls peerCalls;
     private final ReadIndexBatcher batcher;
 
     ReadIndexes(
-            ConsensusConfig config, NodeImpl node, StateMachineDriver driver, PeerCalls peerCalls) {
+            ConsensusConfig config,
+            NodeImpl node,
+            StateMachineDriver driver,
+            LongSupplier leaderId,
+            PeerCalls peerCalls) {
+        this.leaderId = leaderId;
         this.config = config;
         this.node = node;
         this.driver = driver;
@@ -70,13 +76,13 @@ final class ReadIndexes {
             return CompletableFuture.failedStage(
                     new NotLeaderException("no read index: the new cluster has committed nothing"));
         }
-        PeerId leader = node.getLeaderId();
-        if (leader == null || leader.isEmpty() || node.isLeader(false)) {
+        long leader = leaderId.getAsLong();
+        if (leader == PeerIds.NONE || node.isLeader(false)) {
             return requestFromLibrary();
         }
         return peerCalls
                 .call(
-                        PeerIds.idOf(leader),
+                        leader,
                         PeerRequests.CALL_FOR_READ_INDEX,
                         NO_BODY,
                         config.electionTimeoutMillis())

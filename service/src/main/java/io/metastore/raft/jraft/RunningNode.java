@@ -8,12 +8,14 @@ import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
+import io.metastore.raft.Activity;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.ConsensusStatus;
 import io.metastore.raft.GroupChange;
 import io.metastore.raft.Peer;
 import io.metastore.raft.PeerHandler;
+import io.metastore.raft.Role;
 import io.metastore.raft.SnapshotTransfer;
 import io.metastore.raft.StateMachine;
 import io.metastore.raft.jraft.network.CallHandlers;
@@ -42,6 +44,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The library's parts of one member between start and close. This class creates them, starts them
@@ -56,7 +59,9 @@ final class RunningNode implements AutoCloseable {
     private final PeerId self;
     private final PeerHandler handler;
     private final PeerOptions options;
-    private final NodeImpl node;
+    private final GuardedNode node;
+    private final VoteFile voteFile;
+    private final RaftLog log;
     private final StateMachineDriver driver;
     private final SoleVoter soleVoter;
     private final NodeStatus status;
@@ -82,16 +87,17 @@ final class RunningNode implements AutoCloseable {
         var directory = new DataDirectory(config.directory());
         this.self = PeerIds.peerId(config.self());
         this.forceNewCluster = config.forceNewCluster();
-        VoteFile voteFile = directory.open();
+        this.voteFile = directory.open();
         this.handler = handler;
-        this.node = new NodeImpl(config.group(), self);
+        this.node = new GuardedNode(config.group(), self);
         this.driver = new StateMachineDriver(machine, self, this::halt, this::notifyFollowers);
         this.soleVoter = new SoleVoter(self, node, driver);
         this.status = new NodeStatus(node, driver, voteFile);
-        this.changes = new GroupChanges(node, config.electionTimeoutMillis());
         this.network =
                 new PeerNetwork(
                         config, directory.peersFile(), access, silenceMillis, node, observer);
+        this.changes =
+                new GroupChanges(node, network.slowThreads(), config.electionTimeoutMillis());
         var lateHeartbeats =
                 new LateHeartbeatDetector(
                         config.heartbeatIntervalMillis(), config.electionTimeoutMillis());
@@ -102,7 +108,7 @@ final class RunningNode implements AutoCloseable {
                         voteFile::getTerm);
         JRaftOptions.apply(config, directory, options);
         this.transfers = new Transfers(observer, line -> line.to(LOG), System::nanoTime);
-        RaftLog log = directory.raftLog(allowsSegments, observer);
+        this.log = directory.raftLog(allowsSegments, observer);
         this.snapshotDelay =
                 new SnapshotDelay(
                         System::nanoTime,
@@ -119,16 +125,24 @@ final class RunningNode implements AutoCloseable {
                 FirstElection.isCalledBy(config, voteFile.getTerm())
                         ? () -> callFirstElection(config)
                         : () -> {};
-        this.readIndexes = new ReadIndexes(config, node, driver, network.calls());
+        this.readIndexes = new ReadIndexes(config, node, driver, status::leaderId, network.calls());
         new RaftHandlers(
                         node,
                         voteFile::getTerm,
-                        () -> opened,
+                        this::refusal,
                         network.threads(),
                         network.slowThreads())
                 .addTo(network.handlers());
         new CallHandlers(handler, readIndexes::nextForPeer, () -> node.isLeader(false))
                 .addTo(network.handlers());
+    }
+
+    /** Why the library cannot take a request of another member; null if it can. */
+    private @Nullable String refusal() {
+        if (!opened) {
+            return "this member is starting";
+        }
+        return node.isBlocked() ? "this member waits for its disk or its apply thread" : null;
     }
 
     private RaftSnapshotStorage snapshotStorage(DataDirectory directory) {
@@ -172,6 +186,19 @@ final class RunningNode implements AutoCloseable {
 
     ConsensusStatus status() {
         return status.read();
+    }
+
+    Activity activity() {
+        long write = log.operations().current();
+        return new Activity(
+                status.role() == Role.LEADER,
+                status.appliedIndex(),
+                write != 0 ? write : -voteFile.operations().current(),
+                driver.operations().current());
+    }
+
+    void standAside(boolean aside) {
+        options.standAside(aside);
     }
 
     /** See {@link SoleVoter#answersAlone()}. */
@@ -273,14 +300,9 @@ final class RunningNode implements AutoCloseable {
         network.othersRemoved();
     }
 
-    /** The leader's peer id; empty when no leader is known. */
-    PeerId leader() {
-        PeerId leader = node.getLeaderId();
-        return leader == null ? PeerId.emptyPeer() : leader;
-    }
-
-    boolean isSelf(PeerId peer) {
-        return self.getEndpoint().equals(peer.getEndpoint());
+    /** {@link PeerIds#NONE} if no leader is known. */
+    long leaderId() {
+        return status.leaderId();
     }
 
     private void halt(Throwable cause) {

@@ -1,6 +1,5 @@
 package io.metastore.raft.jraft;
 
-import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SoleVoter {
     private final PeerId self;
-    private final NodeImpl node;
+    private final GuardedNode node;
     private final StateMachineDriver driver;
     private final AtomicInteger changesStarted = new AtomicInteger();
     private volatile @Nullable SoleMember soleMember;
@@ -25,7 +24,7 @@ final class SoleVoter {
      */
     private record SoleMember(int changesStarted, long lastLogIndex) {}
 
-    SoleVoter(PeerId self, NodeImpl node, StateMachineDriver driver) {
+    SoleVoter(PeerId self, GuardedNode node, StateMachineDriver driver) {
         this.self = self;
         this.node = node;
         this.driver = driver;
@@ -48,8 +47,12 @@ final class SoleVoter {
      * log when the others were gone.
      */
     boolean answersAlone() {
+        return driver.leads() && node.unlessBlocked(this::hasAppliedAlone, false);
+    }
+
+    private boolean hasAppliedAlone() {
         int changes = changesStarted.get();
-        if (!driver.leads() || !leads(false)) {
+        if (!leads(false)) {
             return false;
         }
         SoleMember since = soleMember;

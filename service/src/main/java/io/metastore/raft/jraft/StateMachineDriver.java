@@ -12,6 +12,7 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import io.metastore.raft.Operations;
 import io.metastore.raft.StateMachine;
 import io.metastore.raft.jraft.network.PeerIds;
 import io.metastore.raft.jraft.storage.SnapshotFiles;
@@ -37,6 +38,7 @@ final class StateMachineDriver extends StateMachineAdapter {
     private final Runnable applied;
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final AppliedIndex appliedIndex = new AppliedIndex();
+    private final Operations operations = new Operations();
     private volatile long leadingTerm;
     private volatile boolean hasLed;
     private volatile boolean opened;
@@ -63,6 +65,10 @@ final class StateMachineDriver extends StateMachineAdapter {
 
     AppliedIndex appliedIndex() {
         return appliedIndex;
+    }
+
+    Operations operations() {
+        return operations;
     }
 
     /** Whether this member leads and has applied an entry of its own term. */
@@ -94,6 +100,8 @@ final class StateMachineDriver extends StateMachineAdapter {
             fail(e);
             complete(closures, new Status(RaftError.ESTATEMACHINE, "the state machine failed"));
             throw e;
+        } finally {
+            operations.end();
         }
         complete(closures, Status.OK());
         applied.run();
@@ -103,6 +111,7 @@ final class StateMachineDriver extends StateMachineAdapter {
     private long applyAll(Iterator entries, List<Closure> closures) {
         long last = appliedIndex.get();
         while (entries.hasNext()) {
+            operations.begin();
             last = entries.getIndex();
             if (entries.getData().hasRemaining()) {
                 machine.apply(last, entries.getTerm(), bytes(entries.getData()));
@@ -128,10 +137,13 @@ final class StateMachineDriver extends StateMachineAdapter {
     }
 
     private CompletionStage<Void> save(SnapshotWriter writer) {
+        operations.begin();
         try {
             return machine.saveSnapshot(SnapshotFiles.createState(writer));
         } catch (IOException | RuntimeException e) {
             return CompletableFuture.failedStage(e);
+        } finally {
+            operations.end();
         }
     }
 

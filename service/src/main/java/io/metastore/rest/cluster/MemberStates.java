@@ -36,8 +36,9 @@ public final class MemberStates {
             long roundTripMicros,
             Program program,
             @Schema(description = "The level that it has applied.") int level,
-            @Schema(description = "The voter with the highest one should lead.")
-                    int leaderPriority) {}
+            @Schema(description = "The voter with the highest one should lead.") int leaderPriority,
+            @Schema(description = "Why it cannot do its work; empty if it can.")
+                    List<String> troubles) {}
 
     @Schema(description = "A build of MetaStore. At level 0, version and commit are empty.")
     public record Program(String version, String commit, int highestLevel) {
@@ -83,7 +84,8 @@ public final class MemberStates {
                 TimeUnit.NANOSECONDS.toMicros(report.roundTripNanos()),
                 Program.of(report.ownVersion()),
                 report.ownVersion().getLevel(),
-                report.leaderPriority());
+                report.leaderPriority(),
+                report.troubles());
     }
 
     /** The highest figure among the versions of this member and of those that respond. */
@@ -103,7 +105,8 @@ public final class MemberStates {
                 status.getDbSize(),
                 status.getDbSizeInUse(),
                 0,
-                cluster.leaderPriority());
+                cluster.leaderPriority(),
+                membership.ownHealth().troubles());
     }
 
     static String role(boolean learner, boolean leader) {

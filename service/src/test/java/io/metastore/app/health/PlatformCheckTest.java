@@ -23,7 +23,11 @@ final class PlatformCheckTest {
         assertThat(response.getStatus()).isEqualTo(HealthCheckResponse.Status.UP);
         assertThat(response.getData().orElseThrow())
                 .containsOnlyKeys(
-                        "data_corruption", "serializable_read", "linearizable_read", "non_learner");
+                        "data_corruption",
+                        "serializable_read",
+                        "linearizable_read",
+                        "non_learner",
+                        "progress");
     }
 
     @Test

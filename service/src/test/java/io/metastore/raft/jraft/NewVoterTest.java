@@ -21,7 +21,7 @@ final class NewVoterTest {
 
     @Test
     void empty_entries_are_appended_until_a_new_voter_has_caught_up() throws InterruptedException {
-        var changes = new GroupChanges(library(), 1);
+        var changes = new GroupChanges(library(), Runnable::run, 1);
 
         Eventually.get(changes.change(new GroupChange(GroupChange.Kind.ADD_VOTER, 2)));
 

@@ -27,6 +27,9 @@ public final class RecordingMachine implements StateMachine {
     /** Snapshots are written when this is complete. */
     volatile CompletableFuture<Void> mayWrite = CompletableFuture.completedFuture(null);
 
+    /** Entries are applied when this is complete. */
+    volatile CompletableFuture<Void> mayApply = CompletableFuture.completedFuture(null);
+
     RecordingMachine() {
         this(() -> {});
     }
@@ -60,6 +63,7 @@ public final class RecordingMachine implements StateMachine {
 
     @Override
     public synchronized void apply(long index, long term, byte[] entry) {
+        mayApply.join();
         String text = new String(entry, StandardCharsets.UTF_8);
         if (text.equals(POISON)) {
             throw new IllegalStateException(POISON);

@@ -11,6 +11,7 @@ public final class SimulatedThreads implements NodeExecutors {
     private static final long LONG_NANOS_MAX = 5_000_000;
 
     private final SimulatedExecutor timer;
+    private final SimulatedExecutor watchdog;
     private final SimulatedExecutor background;
     private final SimulatedExecutor compaction;
     private final SimulatedExecutor snapshots;
@@ -33,11 +34,17 @@ public final class SimulatedThreads implements NodeExecutors {
         backups = new SimulatedExecutor(scheduler.lane(process, "backups"), LONG_NANOS_MAX);
         workers = new SimulatedExecutor(scheduler.lane(process, "workers"), LONG_NANOS_MAX);
         compaction = new SimulatedExecutor(scheduler.lane(process, "compaction"), LONG_NANOS_MAX);
+        watchdog = new SimulatedExecutor(scheduler.lane(process, "watchdog"), SHORT_NANOS_MAX);
     }
 
     @Override
     public ScheduledExecutorService timer() {
         return timer;
+    }
+
+    @Override
+    public ScheduledExecutorService watchdog() {
+        return watchdog;
     }
 
     @Override
@@ -94,6 +101,7 @@ public final class SimulatedThreads implements NodeExecutors {
     public void close() {
         List.of(
                         timer,
+                        watchdog,
                         background,
                         compaction,
                         snapshots,

@@ -1,13 +1,16 @@
 package io.metastore.cli.etcdctl.cluster;
 
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
+import io.metastore.api.OwnErrors;
 import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.KVGrpc.KVBlockingStub;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc.MaintenanceBlockingStub;
 import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.etcdctl.command.Client;
 import io.metastore.cli.etcdctl.command.Command;
@@ -20,9 +23,10 @@ import io.metastore.cli.etcdctl.output.GoTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that members serve linearizable reads and have no alarm. */
+/** Checks that members are ready, serve linearizable reads and have no alarm. */
 final class EndpointHealthCommand {
     private static final RangeRequest PROBE =
             RangeRequest.newBuilder().setKey(Numbers.bytes("health")).build();
@@ -96,12 +100,31 @@ final class EndpointHealthCommand {
     private static Health check(Invocation call, String endpoint) {
         long start = System.nanoTime();
         try (Client member = call.connectTo(endpoint)) {
+            String troubles = troubles(member.stub(MaintenanceGrpc::newBlockingStub));
+            if (!troubles.isEmpty()) {
+                return new Health(endpoint, "", troubles);
+            }
             probe(member.stub(KVGrpc::newBlockingStub));
             return new Health(endpoint, GoTime.of(System.nanoTime() - start), alarmsOf(member));
         } catch (StatusRuntimeException e) {
             return new Health(endpoint, GoTime.of(System.nanoTime() - start), RpcErrors.message(e));
         } catch (CommandFailure e) {
             return new Health(endpoint, "", String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Why the member itself says that it is not ready; empty if it does not, or may not tell. */
+    static String troubles(MaintenanceBlockingStub member) {
+        try {
+            return member.status(StatusRequest.getDefaultInstance()).getErrorsList().stream()
+                    .filter(error -> error.startsWith(OwnErrors.NOT_READY))
+                    .collect(Collectors.joining("; "));
+        } catch (StatusRuntimeException e) {
+            Status.Code code = e.getStatus().getCode();
+            if (code == Status.Code.DEADLINE_EXCEEDED || code == Status.Code.UNAVAILABLE) {
+                throw e;
+            }
+            return "";
         }
     }
 

@@ -124,7 +124,7 @@ public final class EndpointTool {
     @Command(
             name = "health",
             description = {
-                "Checks that each member can serve a linearizable read and that no alarm is raised.",
+                "Checks that each member is ready, serves a linearizable read and has no alarm.",
                 "The exit code is 1 if any member is unhealthy.%n"
             },
             footer = {"", "Example:", "  metastore endpoint health --cluster"})
@@ -205,6 +205,10 @@ public final class EndpointTool {
     }
 
     private static Health check(ToolCall call, String endpoint, Channel channel) {
+        String troubles = EndpointHealthCommand.troubles(maintenance(call, channel));
+        if (!troubles.isEmpty()) {
+            return new Health(endpoint, "", troubles);
+        }
         long start = call.context().nanoTime().getAsLong();
         EndpointHealthCommand.probe(call.limited(KVGrpc.newBlockingStub(channel)));
         long nanos = call.context().nanoTime().getAsLong() - start;

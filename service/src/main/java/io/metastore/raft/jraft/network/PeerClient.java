@@ -6,6 +6,8 @@ import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcClient;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.Message;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +82,11 @@ final class PeerClient implements RpcClient {
         long member = PeerIds.idOf(endpoint);
         if (ours == null || member == PeerIds.NONE) {
             throw new RemotingException("no member: " + endpoint);
+        }
+        if (ours.standsAside()
+                && (request instanceof AppendEntriesRequest
+                        || request instanceof RequestVoteRequest)) {
+            throw new RemotingException("this member stands aside");
         }
         var message = (Message) request;
         ours.metrics().sending(member, message);

@@ -13,6 +13,7 @@ public final class PeerOptions extends NodeOptions {
     private final PeerMetrics metrics;
     private final LongSupplier term;
     private final Replicators replicators = new Replicators();
+    private volatile boolean aside;
 
     /**
      * @param term the present term
@@ -37,5 +38,14 @@ public final class PeerOptions extends NodeOptions {
 
     public Replicators replicators() {
         return replicators;
+    }
+
+    /** See {@link io.metastore.raft.Consensus#standAside}. */
+    public void standAside(boolean aside) {
+        this.aside = aside;
+    }
+
+    boolean standsAside() {
+        return aside;
     }
 }

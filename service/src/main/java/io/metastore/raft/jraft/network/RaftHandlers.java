@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.rpc.RpcRequestClosure;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexResponse;
@@ -15,9 +16,9 @@ import com.google.protobuf.Message;
 import io.metastore.peer.RequestHandler.Answer;
 import io.metastore.peer.RequestHandlers;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,37 +29,31 @@ import org.jspecify.annotations.Nullable;
 public final class RaftHandlers {
     private final NodeImpl node;
     private final LongSupplier term;
-    private final BooleanSupplier open;
+    private final Supplier<@Nullable String> obstacle;
     private final Executor threads;
     private final Executor slowThreads;
 
     /**
      * @param term the present term
-     * @param open whether the node has opened its log
+     * @param obstacle why the node can take no request now; null if it can
      * @param threads run what may block for a moment
      * @param slowThreads run what may take minutes
      */
     public RaftHandlers(
             NodeImpl node,
             LongSupplier term,
-            BooleanSupplier open,
+            Supplier<@Nullable String> obstacle,
             Executor threads,
             Executor slowThreads) {
         this.node = node;
         this.term = term;
-        this.open = open;
+        this.obstacle = obstacle;
         this.threads = threads;
         this.slowThreads = slowThreads;
     }
 
     public void addTo(RequestHandlers handlers) {
-        handlers.on(
-                PeerRequests.APPEND_ENTRIES,
-                (sender, request, answer) -> {
-                    if (isValid(sender, request.getServerId(), request.getTerm(), answer)) {
-                        handle(answer, done -> node.handleAppendEntriesRequest(request, done));
-                    }
-                });
+        handlers.on(PeerRequests.APPEND_ENTRIES, this::appendEntries);
         handlers.on(
                 PeerRequests.VOTE,
                 (sender, request, answer) -> {
@@ -83,11 +78,24 @@ public final class RaftHandlers {
                 });
     }
 
+    /**
+     * A new term is written to the disk at once. If that hangs, the connection's thread must stay
+     * free to tell the others what is wrong.
+     */
+    private void appendEntries(long sender, AppendEntriesRequest request, Answer answer) {
+        if (!isValid(sender, request.getServerId(), request.getTerm(), answer)) {
+            return;
+        }
+        if (request.getTerm() > term.getAsLong()) {
+            later(answer, done -> node.handleAppendEntriesRequest(request, done));
+        } else {
+            handle(answer, done -> node.handleAppendEntriesRequest(request, done));
+        }
+    }
+
     private boolean isValid(long sender, String claimed, long requestTerm, Answer answer) {
-        String refusal = null;
-        if (!open.getAsBoolean()) {
-            refusal = "this member is starting";
-        } else if (PeerIds.idOf(claimed) != sender) {
+        String refusal = obstacle.get();
+        if (PeerIds.idOf(claimed) != sender) {
             refusal = "a member cannot speak for another";
         } else if (Terms.isAbsurd(term.getAsLong(), requestTerm)) {
             refusal = "no election can have led to term " + requestTerm;

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.storage.LogStorage;
 import io.metastore.log.LogLine;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.CorruptLogException;
+import io.metastore.raft.Operations;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class RaftLog implements LogStorage {
     private final BooleanSupplier segmentsAllowed;
     private final ConsensusObserver observer;
     private final RecentEntries recent = new RecentEntries();
+    private final Operations operations = new Operations();
     private final LongAdder writtenBytes = new LongAdder();
     private final LogInspection.@Nullable Segments scanned;
 
@@ -94,6 +96,10 @@ public final class RaftLog implements LogStorage {
                         : new Configuration(entry.getOldPeers(), entry.getOldLearners()));
     }
 
+    public Operations operations() {
+        return operations;
+    }
+
     /** The size of all entries that this process has appended. */
     public long writtenBytes() {
         return writtenBytes.sum();
@@ -148,6 +154,7 @@ public final class RaftLog implements LogStorage {
     public int appendEntries(List<LogEntry> entries) {
         if (segments == null && !moveTried && segmentsAllowed.getAsBoolean()) {
             moveTried = true;
+            operations.begin();
             moveToSegments();
         }
         long startNanos = System.nanoTime();
@@ -207,14 +214,17 @@ public final class RaftLog implements LogStorage {
     /** After a failure, nobody knows what the disk has. The library stops the member. */
     private boolean change(Change ofSegments, BooleanSupplier ofDatabase) {
         SegmentLog log = segments;
-        if (failed || log == null) {
-            return !failed && ofDatabase.getAsBoolean();
-        }
+        operations.begin();
         try {
+            if (failed || log == null) {
+                return !failed && ofDatabase.getAsBoolean();
+            }
             ofSegments.apply(log);
             return true;
         } catch (IOException e) {
             return fail(e);
+        } finally {
+            operations.end();
         }
     }
 

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.option.RaftMetaStorageOptions;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import io.metastore.disk.DurableFiles;
+import io.metastore.raft.Operations;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VoteFile implements RaftMetaStorage {
     private final Path file;
+    private final Operations operations = new Operations();
     private volatile Vote vote;
     private @Nullable NodeImpl node;
 
@@ -66,7 +68,12 @@ public final class VoteFile implements RaftMetaStorage {
         return save(new Vote(term, peer.toString()));
     }
 
+    public Operations operations() {
+        return operations;
+    }
+
     private boolean save(Vote next) {
+        operations.begin();
         try {
             DurableFiles.replace(file, next.encode());
             vote = next;
@@ -74,6 +81,8 @@ public final class VoteFile implements RaftMetaStorage {
         } catch (IOException e) {
             report(e);
             return false;
+        } finally {
+            operations.end();
         }
     }
 

@@ -1,0 +1,18 @@
+package io.metastore.node.health;
+
+import java.util.Locale;
+
+/** What can keep a member from doing its work. */
+public enum Cause {
+    DISK,
+    APPLY,
+    TIMER,
+    PAUSES,
+    BEHIND,
+    UNREACHABLE;
+
+    /** The name in metrics and log lines. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

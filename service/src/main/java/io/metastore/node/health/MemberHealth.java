@@ -1,0 +1,257 @@
+package io.metastore.node.health;
+
+import io.metastore.log.LogLine;
+import io.metastore.node.runtime.NodeEnvironment;
+import io.metastore.raft.Activity;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/**
+ * Whether this member can do its work, and why not. The watchdog thread ticks, any thread reads.
+ *
+ * <p>A member is <em>stuck</em> while a single operation does not end. That is always a trouble. It
+ * is <em>slow</em> while it loses much of its time. That is a trouble only if a healthy majority is
+ * there without it: when all members are busy, clients have no better place to go.
+ */
+public final class MemberHealth {
+    public static final long TICK_MILLIS = 100;
+
+    /** A write to the disk or the application of an entry that takes this long is stuck. */
+    static final long STUCK_MILLIS = 2000;
+
+    /** What such an operation takes beyond this is lost time. */
+    static final long OPERATION_MILLIS_MAX = 200;
+
+    /** The same for applying what another member has applied already. */
+    static final long BEHIND_MILLIS_MAX = 500;
+
+    /** The watchdog may wake up this late without a pause of the process. */
+    static final long LATE_MILLIS_MAX = 50;
+
+    /** Longer than two reports of the others, because a single request may fail by chance. */
+    static final long UNREACHED_MILLIS_MAX = 1200;
+
+    /** How often the timer gets a task to see whether it runs. */
+    private static final int TIMER_PROBE_TICKS = 10;
+
+    /**
+     * @param troubles what makes the member unfit for requests
+     * @param slowness what would, if the others were better off
+     * @param heldUp whether it should not take over from a slow leader
+     */
+    private record Verdict(
+            Map<Cause, String> troubles,
+            List<String> slowness,
+            boolean stuck,
+            boolean heldUp,
+            boolean othersSuffice,
+            String leaderProblem) {}
+
+    private final NodeEnvironment environment;
+    private final Wait disk = new Wait();
+    private final Wait apply = new Wait();
+    private final Wait timer = new Wait();
+    private final Wait behind = new Wait();
+    private final Wait unreached = new Wait();
+    private final Wait leaderless = new Wait();
+    private final Wait indispensable = new Wait();
+    private final LostTime lostToDisk = new LostTime();
+    private final LostTime lostToApply = new LostTime();
+    private final LostTime lostToPauses = new LostTime();
+    private final LostTime lostBehind = new LostTime();
+    private final AtomicLong pausedNanos = new AtomicLong();
+    private long ticks;
+    private long tickedNanos;
+    private long awaitedIndex;
+    private volatile long timerProbe;
+    private volatile Verdict verdict = new Verdict(Map.of(), List.of(), false, false, false, "");
+
+    public MemberHealth(NodeEnvironment environment) {
+        this.environment = environment;
+    }
+
+    /** Must be called {@link #TICK_MILLIS} after the last call has returned. */
+    public void tick(long startNanos, Activity activity, Surroundings around) {
+        long lateNanos = ticks++ == 0 ? 0 : startNanos - tickedNanos - nanos(TICK_MILLIS);
+        long pauseNanos = lateNanos > nanos(LATE_MILLIS_MAX) ? lateNanos : 0;
+        pausedNanos.addAndGet(pauseNanos);
+        look(activity, around);
+        if (around.started()) {
+            long pauseMillis = TimeUnit.NANOSECONDS.toMillis(pauseNanos);
+            lostToPauses.tick(pauseMillis, pauseMillis);
+            lostToDisk.tick(disk, OPERATION_MILLIS_MAX);
+            lostToApply.tick(apply, OPERATION_MILLIS_MAX);
+            lostBehind.tick(behind, BEHIND_MILLIS_MAX);
+        }
+        Verdict before = verdict;
+        verdict = judge(around, before);
+        report(before.troubles(), verdict.troubles());
+        tickedNanos = environment.nanoTime().getAsLong();
+    }
+
+    private void look(Activity activity, Surroundings around) {
+        disk.look(activity.diskOperation());
+        apply.look(activity.applyOperation());
+        if (activity.appliedIndex() >= awaitedIndex) {
+            awaitedIndex = around.appliedIndex();
+        }
+        behind.look(activity.appliedIndex() < awaitedIndex ? awaitedIndex : 0);
+        unreached.look(around.unreachable());
+        leaderless.look(!around.leaderProblem().isEmpty());
+        indispensable.look(!around.othersSuffice());
+        timer.look(timerProbe);
+        if (timerProbe == 0 && ticks % TIMER_PROBE_TICKS == 0) {
+            timerProbe = ticks;
+            try {
+                environment.timer().execute(() -> timerProbe = 0);
+            } catch (RejectedExecutionException closing) {
+                timerProbe = 0;
+            }
+        }
+    }
+
+    private Verdict judge(Surroundings around, Verdict before) {
+        Map<Cause, String> troubles = stuck();
+        Map<Cause, String> slow = slow();
+        boolean stuck = !troubles.isEmpty();
+        if (stuck || slow.size() > 1) {
+            // It follows from the other causes.
+            slow.remove(Cause.BEHIND);
+        }
+        // A member that is paused misses responses, so it loses sight of the others now and then.
+        boolean othersSufficed =
+                !before.troubles().isEmpty()
+                        && before.othersSuffice()
+                        && indispensable.millis() < LostTime.RECOVERY_MILLIS;
+        boolean othersSuffice = around.othersSuffice() || othersSufficed;
+        if (othersSuffice) {
+            slow.forEach(troubles::putIfAbsent);
+        }
+        boolean heldUp =
+                stuck
+                        || !slow.isEmpty()
+                        || Stream.of(lostToDisk, lostToApply, lostToPauses, lostBehind)
+                                .anyMatch(LostTime::isNoticeable);
+        return new Verdict(
+                troubles,
+                List.copyOf(slow.values()),
+                stuck,
+                heldUp,
+                othersSuffice,
+                leaderless.millis() >= UNREACHED_MILLIS_MAX ? around.leaderProblem() : "");
+    }
+
+    private Map<Cause, String> stuck() {
+        Map<Cause, String> found = new EnumMap<>(Cause.class);
+        if (disk.millis() >= STUCK_MILLIS) {
+            found.put(Cause.DISK, "its disk has not finished a write for " + time(disk.millis()));
+        }
+        if (apply.millis() >= STUCK_MILLIS) {
+            found.put(Cause.APPLY, "it has been applying one entry for " + time(apply.millis()));
+        }
+        if (timer.millis() >= 2 * STUCK_MILLIS) {
+            found.put(Cause.TIMER, "its timer has been blocked for " + time(timer.millis()));
+        }
+        return found;
+    }
+
+    private Map<Cause, String> slow() {
+        Map<Cause, String> found = new EnumMap<>(Cause.class);
+        note(found, Cause.DISK, lostToDisk, "its disk is slow: a write has taken ");
+        note(found, Cause.APPLY, lostToApply, "it applies entries slowly: one has taken ");
+        note(
+                found,
+                Cause.PAUSES,
+                lostToPauses,
+                "its process is paused again and again, for up to ");
+        note(found, Cause.BEHIND, lostBehind, "it has fallen behind the others by ");
+        if (unreached.millis() >= UNREACHED_MILLIS_MAX) {
+            found.put(Cause.UNREACHABLE, "the others get no response at its peer URL");
+        }
+        return found;
+    }
+
+    private static void note(Map<Cause, String> found, Cause cause, LostTime lost, String text) {
+        if (lost.isSlow()) {
+            found.put(cause, text + time(lost.longestMillis()));
+        }
+    }
+
+    private void report(Map<Cause, String> before, Map<Cause, String> now) {
+        now.forEach(
+                (cause, text) -> {
+                    if (!before.containsKey(cause)) {
+                        log(
+                                LogLine.warn("this member is not ready: " + text)
+                                        .fact("cause", cause.label()));
+                    }
+                });
+        if (now.isEmpty() && !before.isEmpty()) {
+            log(LogLine.info("this member does its work again"));
+        }
+    }
+
+    private void log(LogLine line) {
+        environment.events().happened(line.event("health"));
+    }
+
+    private static String time(long millis) {
+        return millis < STUCK_MILLIS ? millis + " ms" : millis / 1000 + " s";
+    }
+
+    private static long nanos(long millis) {
+        return TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+
+    /** Why this member should get no requests and should not lead; empty if it is well. */
+    public List<String> troubles() {
+        return List.copyOf(verdict.troubles().values());
+    }
+
+    public boolean hasTrouble(Cause cause) {
+        return verdict.troubles().containsKey(cause);
+    }
+
+    /** Why this member is slow, even if the others are no better off. */
+    public List<String> slowness() {
+        return verdict.slowness();
+    }
+
+    public boolean isStuck() {
+        return verdict.stuck();
+    }
+
+    /** Whether this member stands still while the cluster goes on, so that its data grows stale. */
+    public boolean isLeftBehind() {
+        Verdict now = verdict;
+        return now.stuck() && now.othersSuffice();
+    }
+
+    /** Whether this member has lost enough time lately to be no replacement for a slow leader. */
+    public boolean isHeldUp() {
+        return verdict.heldUp();
+    }
+
+    /** Why this member has been unable to ask a leader for some time; empty if it can. */
+    public String leaderProblem() {
+        return verdict.leaderProblem();
+    }
+
+    /**
+     * The time since the start in which the process has not run. It is sampled, and misses pauses
+     * below {@value #LATE_MILLIS_MAX} ms.
+     */
+    public long pausedNanos() {
+        return pausedNanos.get();
+    }
+
+    /** How long the write to the disk that is in progress has taken; 0 if there is none. */
+    public long diskWaitNanos() {
+        return nanos(disk.millis());
+    }
+}

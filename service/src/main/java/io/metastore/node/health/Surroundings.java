@@ -1,0 +1,17 @@
+package io.metastore.node.health;
+
+/**
+ * What a member knows about the others, as far as it matters for its own health.
+ *
+ * @param started whether this member has caught up since its start. Until then it may be slow
+ * @param appliedIndex the highest that another member has reported
+ * @param othersSuffice whether a healthy majority is there without this member
+ * @param unreachable whether the members that can connect to this one are too few for a majority
+ * @param leaderProblem why this member cannot ask a leader; empty if it can
+ */
+public record Surroundings(
+        boolean started,
+        long appliedIndex,
+        boolean othersSuffice,
+        boolean unreachable,
+        String leaderProblem) {}

@@ -1,0 +1,173 @@
+package io.metastore.node.membership;
+
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.log.LogLine;
+import io.metastore.node.health.MemberHealth;
+import io.metastore.node.health.Surroundings;
+import io.metastore.node.replication.Leadership;
+import io.metastore.node.runtime.NodeEnvironment;
+import io.metastore.raft.Activity;
+import io.metastore.raft.Consensus;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Keeps a member that has a trouble out of the lead, as long as a healthy majority is there without
+ * it. A leader hands over. If that does not succeed soon, it falls silent, and the others elect a
+ * leader as if it had died. Runs on the watchdog thread.
+ */
+public final class StepAside {
+    /** How long a leader tries to hand over before it falls silent. */
+    static final long HANDOVER_MILLIS_MAX = 1000;
+
+    /**
+     * How often a member that is only slow hands over within {@link #SLOW_PERIOD_MINUTES}. If the
+     * work of a leader is what makes it slow, the leadership would go round for ever.
+     */
+    static final int SLOW_HANDOVERS_MAX = 3;
+
+    static final long SLOW_PERIOD_MINUTES = 10;
+
+    private final ClusterView cluster;
+    private final PeerHealth peers;
+    private final MemberHealth health;
+    private final Leadership leadership;
+    private final Consensus consensus;
+    private final NodeEnvironment environment;
+    private final Deque<Long> slowHandoverNanos = new ArrayDeque<>();
+    private final AtomicBoolean asking = new AtomicBoolean();
+    private final AtomicLong handovers = new AtomicLong();
+
+    /** Whether this member has begun to give up its present leadership. */
+    private boolean leaving;
+
+    private long leavingMillis;
+
+    StepAside(
+            ClusterView cluster,
+            PeerHealth peers,
+            MemberHealth health,
+            Leadership leadership,
+            Consensus consensus,
+            NodeEnvironment environment) {
+        this.cluster = cluster;
+        this.peers = peers;
+        this.health = health;
+        this.leadership = leadership;
+        this.consensus = consensus;
+        this.environment = environment;
+    }
+
+    /** How often this member has begun to give up the leadership because of a trouble. */
+    public long handovers() {
+        return handovers.get();
+    }
+
+    void tick() {
+        long nowNanos = environment.nanoTime().getAsLong();
+        Activity activity = consensus.activity();
+        Optional<Member> successor = successor();
+        health.tick(
+                nowNanos,
+                activity,
+                new Surroundings(
+                        cluster.isCurrent(),
+                        peers.highestAppliedIndex(),
+                        successor.isPresent(),
+                        isUnreachable(),
+                        leaderProblem()));
+        boolean troubled = !health.troubles().isEmpty();
+        if (!troubled || !activity.leads()) {
+            leaving = false;
+            consensus.standAside(troubled && successor.isPresent());
+        } else if (successor.isPresent() && (leaving || beginToLeave(successor.get(), nowNanos))) {
+            askToTakeOver(successor.get());
+            leavingMillis += MemberHealth.TICK_MILLIS;
+            consensus.standAside(leavingMillis > HANDOVER_MILLIS_MAX);
+        } else {
+            consensus.standAside(false);
+        }
+    }
+
+    private boolean beginToLeave(Member successor, long nowNanos) {
+        if (!health.isStuck()) {
+            long periodNanos = TimeUnit.MINUTES.toNanos(SLOW_PERIOD_MINUTES);
+            slowHandoverNanos.removeIf(nanos -> nowNanos - nanos >= periodNanos);
+            if (slowHandoverNanos.size() >= SLOW_HANDOVERS_MAX) {
+                return false;
+            }
+            slowHandoverNanos.add(nowNanos);
+        }
+        leaving = true;
+        leavingMillis = 0;
+        handovers.incrementAndGet();
+        String text =
+                "this member hands the leadership over to %s, because %s"
+                        .formatted(successor.getName(), health.troubles().get(0));
+        environment
+                .events()
+                .happened(
+                        LogLine.warn(text)
+                                .fact("member", successor.getName())
+                                .fact("member-id", Long.toHexString(successor.getID()))
+                                .event("handover"));
+        return true;
+    }
+
+    /** A refusal needs no handling: the next tick asks again. */
+    private void askToTakeOver(Member successor) {
+        if (asking.compareAndSet(false, true)) {
+            consensus
+                    .transferLeadership(successor.getID())
+                    .whenComplete((asked, refusal) -> asking.set(false));
+        }
+    }
+
+    /** The best voter that is connected with a healthy majority of which this member is no part. */
+    private Optional<Member> successor() {
+        List<Long> fit = peers.successors().stream().filter(peers::isFit).toList();
+        return fit.stream()
+                .filter(
+                        id ->
+                                isMajority(
+                                        fit.stream().filter(other -> connected(id, other)).count()))
+                .findFirst()
+                .flatMap(cluster::member);
+    }
+
+    private boolean connected(long one, long other) {
+        return !peers.failsToReach(one, other) && !peers.failsToReach(other, one);
+    }
+
+    /** Clients write through connections to the leader, and a leader sends over its own. */
+    private boolean isUnreachable() {
+        List<Long> responding = respondingVoters();
+        long reaching =
+                responding.stream().filter(id -> !peers.failsToReach(id, cluster.self())).count();
+        return isMajority(responding.size()) && !isMajority(reaching + 1);
+    }
+
+    private String leaderProblem() {
+        long leaderId = leadership.leader().memberId();
+        if (leaderId == 0) {
+            return "it knows no leader, and %d of the other voters respond"
+                    .formatted(respondingVoters().size());
+        }
+        return peers.unreached().contains(leaderId)
+                ? "it gets no response at the peer URL of the leader"
+                : "";
+    }
+
+    private List<Long> respondingVoters() {
+        return cluster.voters().stream().map(Member::getID).filter(peers::isActive).toList();
+    }
+
+    private boolean isMajority(long members) {
+        return StartedMembers.isMajority(members, cluster.voters().size());
+    }
+}

@@ -1,0 +1,319 @@
+package io.metastore.node.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.log.LogLine;
+import io.metastore.member.Identity;
+import io.metastore.node.FakeConsensus;
+import io.metastore.node.ManualTimer;
+import io.metastore.node.ReplicaFixture;
+import io.metastore.node.TestEnvironment;
+import io.metastore.node.health.Cause;
+import io.metastore.node.health.MemberHealth;
+import io.metastore.node.health.Surroundings;
+import io.metastore.node.replication.Leadership.Leader;
+import io.metastore.peer.LeaderFitness;
+import io.metastore.peer.ProgressResponse;
+import io.metastore.raft.Activity;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Member 1 leads three voters. Time is virtual, and passes in ticks of the watchdog. */
+final class StepAsideTest {
+    private static final long TICK = MemberHealth.TICK_MILLIS;
+
+    private final ManualTimer timer = new ManualTimer();
+    private final TestEnvironment environment = new TestEnvironment(timer);
+    private final ReplicaFixture fixture = new ReplicaFixture(1);
+    private final FakeConsensus consensus = new FakeConsensus();
+    private final Map<Long, ProgressResponse.Builder> others =
+            new HashMap<>(
+                    Map.of(2L, ProgressResponse.newBuilder(), 3L, ProgressResponse.newBuilder()));
+    private final MemberHealth health = new MemberHealth(environment.environment());
+    private final PeerHealth peers;
+    private final StepAside stepAside;
+    private boolean leads = true;
+    private long disk;
+    private long apply;
+    private long applied;
+    private long ranMillis;
+
+    StepAsideTest() {
+        List<Member> members =
+                LongStream.rangeClosed(1, 3)
+                        .mapToObj(id -> Member.newBuilder().setID(id).setName("m" + id).build())
+                        .toList();
+        var cluster =
+                new ClusterView(new Identity(9, 1, "m1", List.of(), members), fixture.members);
+        cluster.becameCurrent();
+        fixture.leadership.set(new Leader(1, 1, true));
+        consensus.activity = () -> new Activity(leads, applied, disk, apply);
+        consensus.memberCalls =
+                (id, request) ->
+                        others.containsKey(id)
+                                ? CompletableFuture.completedFuture(
+                                        others.get(id).build().toByteArray())
+                                : CompletableFuture.failedFuture(new IllegalStateException("down"));
+        peers =
+                new PeerHealth(
+                        cluster, new PeerRequestSender(consensus), consensus, timer::nanoTime);
+        stepAside =
+                new StepAside(
+                        cluster,
+                        peers,
+                        health,
+                        fixture.leadership,
+                        consensus,
+                        environment.environment());
+        run(1000);
+    }
+
+    private void run(long millis) {
+        run(millis, now -> {});
+    }
+
+    /** The argument is called before each tick with the time that the process has run. */
+    private void run(long millis, LongConsumer world) {
+        for (long passed = 0; passed < millis; passed += TICK) {
+            timer.passMillis(TICK);
+            ranMillis += TICK;
+            world.accept(ranMillis);
+            if (ranMillis % PeerHealth.TICK_MILLIS == 0) {
+                peers.tick();
+            }
+            stepAside.tick();
+        }
+    }
+
+    private void pauseAgainAndAgain(long pausedMillis, long runningMillis, long forMillis) {
+        for (long passed = 0; passed < forMillis; passed += pausedMillis + runningMillis) {
+            timer.passMillis(pausedMillis);
+            run(runningMillis);
+        }
+    }
+
+    private List<String> log() {
+        return environment.lines.stream().map(LogLine::message).toList();
+    }
+
+    @Test
+    void a_leader_whose_disk_hangs_hands_over_and_says_why_until_it_is_back() {
+        disk = 7;
+        run(2200);
+
+        assertThat(consensus.successors).containsOnly(2L);
+        assertThat(consensus.aside).isFalse();
+        leads = false;
+        run(60_000);
+        assertThat(health.troubles()).containsExactly("its disk has not finished a write for 62 s");
+        assertThat(health.isLeftBehind()).isTrue();
+        assertThat(consensus.aside).as("it must not be elected again").isTrue();
+
+        disk = 0;
+        run(3000);
+        assertThat(health.troubles()).isEmpty();
+        assertThat(health.isHeldUp()).isFalse();
+        assertThat(consensus.aside).isFalse();
+        assertThat(stepAside.handovers()).isEqualTo(1);
+        assertThat(log())
+                .containsExactly(
+                        "this member is not ready: its disk is slow: a write has taken 1600 ms",
+                        "this member hands the leadership over to m2, because its disk is slow: a write has taken 1600 ms",
+                        "this member does its work again");
+    }
+
+    @Test
+    void a_leader_that_cannot_hand_over_falls_silent() {
+        apply = 7;
+        run(3000);
+
+        assertThat(health.troubles()).containsExactly("it has been applying one entry for 2 s");
+        assertThat(consensus.aside).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000, true", "500, true", "200, false", "100, false"})
+    void a_disk_crawls_if_its_writes_take_long_again_and_again(long writeMillis, boolean crawls) {
+        run(4500, now -> disk = 1 + now / writeMillis);
+
+        assertThat(consensus.successors.isEmpty()).isNotEqualTo(crawls);
+        run(
+                20_000,
+                now -> {
+                    assertThat(health.hasTrouble(Cause.DISK)).isEqualTo(crawls);
+                    disk = 1 + now / writeMillis;
+                });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"700, 200, 3600", "500, 500, 4000", "100, 100, 4200", "2000, 300, 4600"})
+    void a_process_that_is_paused_again_and_again_hands_over(
+            long paused, long running, long within) {
+        pauseAgainAndAgain(paused, running, within);
+
+        assertThat(health.troubles())
+                .singleElement()
+                .asString()
+                .startsWith("its process is paused again and again");
+        assertThat(consensus.successors).isNotEmpty();
+    }
+
+    @Test
+    void a_single_pause_is_counted_but_blames_neither_the_process_nor_its_disk() {
+        disk = 7;
+        apply = 7;
+        run(TICK);
+        timer.passMillis(30_000);
+        run(TICK);
+        disk = 0;
+        apply = 0;
+        run(5000);
+
+        assertThat(health.pausedNanos()).isEqualTo(30_000_000_000L);
+        assertThat(log()).isEmpty();
+    }
+
+    @Test
+    void short_pauses_now_and_then_are_no_trouble() {
+        pauseAgainAndAgain(200, 1000, 600_000);
+
+        assertThat(log()).isEmpty();
+    }
+
+    @Test
+    void a_leader_that_applies_ever_later_than_the_others_hands_over() {
+        run(
+                4900,
+                now -> {
+                    others.values()
+                            .forEach(other -> other.setAppliedIndex(other.getAppliedIndex() + 100));
+                    applied += 2;
+                    apply = now;
+                });
+
+        assertThat(health.troubles()).singleElement().asString().startsWith("it has fallen behind");
+        assertThat(consensus.successors).isNotEmpty();
+    }
+
+    @Test
+    void when_all_members_are_slow_the_leader_stays_and_is_ready() {
+        others.values().forEach(other -> other.setLeaderFitness(LeaderFitness.HELD_UP));
+
+        run(60_000, now -> disk = 1 + now / 1000);
+
+        assertThat(health.slowness()).containsExactly("its disk is slow: a write has taken 900 ms");
+        assertThat(health.troubles()).isEmpty();
+        assertThat(health.isHeldUp()).isTrue();
+        assertThat(consensus.successors).isEmpty();
+        assertThat(consensus.aside).isFalse();
+    }
+
+    @Test
+    void a_stuck_member_that_the_majority_needs_is_not_ready_but_stays() {
+        others.remove(3L);
+        disk = 7;
+
+        run(10_000);
+
+        assertThat(health.hasTrouble(Cause.DISK)).isTrue();
+        assertThat(health.isLeftBehind()).isFalse();
+        assertThat(consensus.successors).isEmpty();
+        assertThat(consensus.aside).isFalse();
+    }
+
+    @Test
+    void members_that_do_not_reach_each_other_are_no_majority() {
+        others.get(2L).addUnreachedMemberIds(3);
+        disk = 7;
+
+        run(10_000);
+
+        assertThat(consensus.successors).isEmpty();
+        assertThat(consensus.aside).isFalse();
+    }
+
+    @Test
+    void a_member_that_stands_aside_takes_part_again_when_the_others_need_it() {
+        leads = false;
+        disk = 7;
+        run(3000);
+        assertThat(consensus.aside).isTrue();
+
+        others.remove(2L);
+        run(PeerHealth.TICK_MILLIS);
+
+        assertThat(consensus.aside).isFalse();
+    }
+
+    @Test
+    void a_leader_hands_over_if_too_few_can_connect_to_it() {
+        others.get(2L).addUnreachedMemberIds(1);
+        run(10_000);
+        assertThat(log()).as("with member 3, it has a majority").isEmpty();
+
+        others.get(3L).addUnreachedMemberIds(1);
+        run(1000);
+        others.get(3L).clearUnreachedMemberIds();
+        run(1000);
+        assertThat(log()).as("a single request has failed").isEmpty();
+
+        others.get(3L).addUnreachedMemberIds(1);
+        run(1800);
+        assertThat(health.troubles()).containsExactly("the others get no response at its peer URL");
+        assertThat(consensus.successors).isNotEmpty();
+    }
+
+    @Test
+    void the_leadership_does_not_go_round_if_leading_makes_members_slow() {
+        for (int term = 0; term < 10; term++) {
+            leads = true;
+            pauseAgainAndAgain(700, 200, 4000);
+            leads = false;
+            run(5000);
+        }
+        assertThat(stepAside.handovers()).isEqualTo(StepAside.SLOW_HANDOVERS_MAX);
+
+        leads = true;
+        disk = 7;
+        run(2200);
+        assertThat(stepAside.handovers())
+                .as("when stuck")
+                .isEqualTo(StepAside.SLOW_HANDOVERS_MAX + 1);
+    }
+
+    @Test
+    void a_follower_says_why_it_cannot_ask_a_leader() {
+        leads = false;
+        fixture.leadership.set(new Leader(2, 2, false));
+        others.remove(2L);
+        run(2000);
+        assertThat(health.leaderProblem())
+                .isEqualTo("it gets no response at the peer URL of the leader");
+
+        fixture.leadership.set(new Leader(0, 2, false));
+        run(TICK);
+        assertThat(health.leaderProblem())
+                .isEqualTo("it knows no leader, and 1 of the other voters respond");
+        assertThat(health.troubles()).isEmpty();
+    }
+
+    @Test
+    void a_blocked_timer_is_a_trouble() {
+        var blocked = new MemberHealth(new TestEnvironment(new ManualTimer()).environment());
+
+        for (int i = 0; i < 60; i++) {
+            blocked.tick(
+                    0, new Activity(true, 0, 0, 0), new Surroundings(true, 0, false, false, ""));
+        }
+
+        assertThat(blocked.troubles()).containsExactly("its timer has been blocked for 4 s");
+    }
+}
