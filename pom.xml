@@ -73,7 +73,6 @@
     <jetcd.version>0.8.5</jetcd.version>
     <preact.version>10.28.0</preact.version>
     <htm.version>3.1.1</htm.version>
-    <kubernetes-client.version>27.0.1</kubernetes-client.version>
 
     <jmh.version>1.37</jmh.version>
 

@@ -108,6 +108,18 @@ test('a search that finds too much shows the first keys, and says so', async t =
   await page.getByText('The first 1,000 keys found').waitFor();
 });
 
+test('a search counts the values that it could not read completely', async t => {
+  const {page, store, open} = await openConsole(t);
+  // A pod that has only field 15, which pods lack.
+  await store.put('/gaps/pod', 'k8s\0\n\t\n\x02v1\x12\x03Pod\x12\x02x\x01');
+  await store.put('/gaps/deep', '['.repeat(1001) + ']'.repeat(1001));
+  await open('keys', '/gaps/', '?where=future');
+  await page.getByText('1 object has unknown fields').waitFor();
+  await page.getByText('1 value is too large to search').waitFor();
+  await open('key', '/gaps/pod');
+  await page.getByText('This object has fields that MetaStore does not know').waitFor();
+});
+
 test('a user without permission learns so', async t => {
   const {page, open} = await openConsole(t);
   const problem = {code: 'PERMISSION_DENIED', message: 'permission denied', data: null};

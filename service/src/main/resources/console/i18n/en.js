@@ -371,6 +371,10 @@ export default {
   'keys.scanned.other': '{count} keys searched',
   'keys.skipped.one': '{count} value is encrypted or not JSON',
   'keys.skipped.other': '{count} values are encrypted or not JSON',
+  'keys.tooLargeToSearch.one': '{count} value is too large to search',
+  'keys.tooLargeToSearch.other': '{count} values are too large to search',
+  'keys.unknownFields.one': '{count} object has unknown fields where the filter looks',
+  'keys.unknownFields.other': '{count} objects have unknown fields where the filter looks',
 
   'key.value': 'Value',
   'key.history': 'History',
@@ -402,6 +406,7 @@ export default {
   'key.part': 'You see the first {shown} of {size}. Download the value to see all of it.',
   'key.empty': 'The value is empty.',
   'key.notDecoded': 'This value cannot be decoded. Choose Hex to see its bytes.',
+  'key.unknown-fields': 'This object has fields that MetaStore does not know. They are not shown.',
   'key.unknown-kind': 'This kind is unknown, so the fields have numbers instead of names.',
   'key.showManaged': 'Show managed fields',
   'key.hideManaged': 'Hide managed fields',

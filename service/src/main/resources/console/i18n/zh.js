@@ -345,6 +345,8 @@ export default {
   'keys.firstHits.other': '找到的前 {count} 个键',
   'keys.scanned.other': '已搜索 {count} 个键',
   'keys.skipped.other': '{count} 个值已加密或不是 JSON',
+  'keys.tooLargeToSearch.other': '{count} 个值过大，无法搜索',
+  'keys.unknownFields.other': '{count} 个对象在筛选涉及的位置有未知字段',
 
   'key.value': '值',
   'key.history': '历史',
@@ -376,6 +378,7 @@ export default {
   'key.part': '仅显示 {size} 中的前 {shown}。下载该值可查看全部内容。',
   'key.empty': '值为空。',
   'key.notDecoded': '无法解码此值。选择“十六进制”可查看其字节。',
+  'key.unknown-fields': '此对象含有 MetaStore 无法识别的字段，这些字段未显示。',
   'key.unknown-kind': '类型未知，因此字段显示为编号而不是名称。',
   'key.showManaged': '显示托管字段',
   'key.hideManaged': '隐藏托管字段',

@@ -12,8 +12,11 @@ import io.metastore.kubernetes.KubernetesValue.Form;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Translates values of Kubernetes. Loads the descriptors at the first one. Any thread. */
+/** Translates values of Kubernetes. Loads the schema at the first one. Any thread. */
 public final class KubernetesValues {
+    /** The newest release of Kubernetes whose kinds and fields are known. */
+    public static final String RELEASE = "1.37";
+
     private static final ByteString ENVELOPE = ByteString.copyFromUtf8("k8s\0");
     private static final ByteString ENCRYPTED = ByteString.copyFromUtf8("k8s:enc:");
 
@@ -22,7 +25,7 @@ public final class KubernetesValues {
     /** Returns the value in a readable form, or null if it is not one that needs translation. */
     public static @Nullable KubernetesValue decode(ByteString value) {
         if (isEncrypted(value)) {
-            return new KubernetesValue(Form.ENCRYPTED, "null");
+            return new KubernetesValue(Form.ENCRYPTED, "null", false);
         }
         if (!value.startsWith(ENVELOPE)) {
             return null;
@@ -32,10 +35,11 @@ public final class KubernetesValues {
             ObjectNode json = envelope.head();
             if (envelope.type() == null) {
                 json.set("fields", UnknownFields.toJson(UnknownFieldSet.parseFrom(envelope.raw())));
-                return new KubernetesValue(Form.UNKNOWN_KIND, json.toString());
+                return new KubernetesValue(Form.UNKNOWN_KIND, json.toString(), false);
             }
-            ObjectJson.addFields(json, DynamicMessage.parseFrom(envelope.type(), envelope.raw()));
-            return new KubernetesValue(Form.OBJECT, json.toString());
+            DecodedObject object =
+                    ObjectJson.of(json, DynamicMessage.parseFrom(envelope.type(), envelope.raw()));
+            return new KubernetesValue(Form.OBJECT, json.toString(), object.hasGapIn(json));
         } catch (IOException e) {
             return null;
         }
@@ -45,7 +49,7 @@ public final class KubernetesValues {
      * Returns an object with at least the wanted fields, or null if the value is not the protobuf
      * of a known kind.
      */
-    public static @Nullable ObjectNode decodePart(ByteString value, FieldTree wanted) {
+    public static @Nullable DecodedObject decodePart(ByteString value, FieldTree wanted) {
         if (!value.startsWith(ENVELOPE)) {
             return null;
         }
@@ -54,9 +58,8 @@ public final class KubernetesValues {
             if (envelope.type() == null) {
                 return null;
             }
-            ObjectNode json = envelope.head();
-            ObjectJson.addFields(json, MessagePart.parse(envelope.type(), envelope.raw(), wanted));
-            return json;
+            return ObjectJson.of(
+                    envelope.head(), MessagePart.parse(envelope.type(), envelope.raw(), wanted));
         } catch (IOException e) {
             return null;
         }

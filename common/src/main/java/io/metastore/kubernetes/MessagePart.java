@@ -13,7 +13,10 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Parses some fields of a message and skips the others, which is many times faster. */
+/**
+ * Parses some fields of a message and skips the others, which is many times faster. Unknown fields
+ * are kept.
+ */
 final class MessagePart {
     private MessagePart() {}
 
@@ -34,7 +37,7 @@ final class MessagePart {
                 }
             } else if (!in.skipField(tag)) {
                 throw new InvalidProtocolBufferException("a group ends that has not begun");
-            } else if (below != null) {
+            } else if (below != null || field == null) {
                 part.mergeFrom(
                         message.substring(start, in.getTotalBytesRead()),
                         ExtensionRegistryLite.getEmptyRegistry());
@@ -44,7 +47,9 @@ final class MessagePart {
     }
 
     private static @Nullable FieldTree wantedOf(FieldDescriptor field, FieldTree wanted) {
-        return ObjectJson.isInlined(field) ? wanted : wanted.child(FieldRules.jsonName(field));
+        return Schema.rule(field) == Schema.Rule.INLINE
+                ? wanted
+                : wanted.child(field.getJsonName());
     }
 
     /** Whether the names of the field's own fields are those of its JSON. */

@@ -5,69 +5,86 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
+import io.metastore.kubernetes.Schema.Rule;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 
-/** Translates messages of Kubernetes to its JSON. */
+/** Translates a message of Kubernetes to its JSON. Used once. */
 final class ObjectJson {
-    /** Messages that JSON does not show, only their fields. */
-    private static final Set<String> INLINED =
-            Set.of(
-                    "deviceConfiguration",
-                    "ephemeralContainerCommon",
-                    "handler",
-                    "ingressRuleValue",
-                    "localObjectReference",
-                    "persistentVolumeSource",
-                    "rule",
-                    "ruleWithOperations",
-                    "volumeSource");
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    private ObjectJson() {}
+    private final DecodedObject decoded;
 
-    static void addFields(ObjectNode json, Message message) {
-        message.getAllFields()
-                .forEach(
-                        (field, value) -> {
-                            if (isInlined(field)) {
-                                addFields(json, (Message) value);
-                            } else if (!FieldRules.isLeftOut(field, value)) {
-                                json.set(FieldRules.jsonName(field), field(field, value));
-                            }
-                        });
-        for (String name : FieldRules.nulls(message)) {
-            if (!json.has(name)) {
-                json.putNull(name);
+    private ObjectJson(DecodedObject decoded) {
+        this.decoded = decoded;
+    }
+
+    /**
+     * @param head the kind and its version; gets the fields
+     */
+    static DecodedObject of(ObjectNode head, Message message) {
+        var decoded = new DecodedObject(head);
+        new ObjectJson(decoded).fill(head, message);
+        return decoded;
+    }
+
+    private ObjectNode fill(ObjectNode json, Message message) {
+        if (addFields(json, message)) {
+            decoded.addGap(json, message);
+        }
+        return json;
+    }
+
+    /** Returns whether the message has unknown fields besides. */
+    private boolean addFields(ObjectNode json, Message message) {
+        boolean unknown = hasUnknownFields(message);
+        for (var entry : message.getAllFields().entrySet()) {
+            FieldDescriptor field = entry.getKey();
+            Rule rule = Schema.rule(field);
+            if (rule == Rule.INLINE) {
+                unknown |= addFields(json, (Message) entry.getValue());
+            } else if (rule != Rule.OMIT || !isZero(entry.getValue())) {
+                json.set(field.getJsonName(), field(field, entry.getValue()));
             }
         }
+        for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+            if (Schema.rule(field) == Rule.NULL && !json.has(field.getJsonName())) {
+                json.putNull(field.getJsonName());
+            }
+        }
+        return unknown;
     }
 
-    static boolean isInlined(FieldDescriptor field) {
-        return field.getJavaType() == JavaType.MESSAGE
-                && !field.isRepeated()
-                && INLINED.contains(field.getName());
+    private static boolean hasUnknownFields(Message message) {
+        return message.getUnknownFields().getSerializedSize() > 0;
     }
 
-    private static JsonNode field(FieldDescriptor field, Object value) {
+    private static boolean isZero(Object value) {
+        if (value instanceof Number number) {
+            return number.doubleValue() == 0;
+        }
+        if (value instanceof Message message) {
+            return message.getAllFields().isEmpty() && !hasUnknownFields(message);
+        }
+        return value.equals("") || value.equals(false) || value.equals(ByteString.EMPTY);
+    }
+
+    private JsonNode field(FieldDescriptor field, Object value) {
         if (field.isMapField()) {
             return map((List<?>) value);
         }
-        return field.isRepeated() ? list((List<?>) value) : value(value);
-    }
-
-    static ArrayNode list(List<?> values) {
-        ArrayNode array = JsonNodeFactory.instance.arrayNode();
-        values.forEach(value -> array.add(value(value)));
+        if (!field.isRepeated()) {
+            return value(value);
+        }
+        ArrayNode array = NODES.arrayNode();
+        ((List<?>) value).forEach(element -> array.add(value(element)));
         return array;
     }
 
     /** Kubernetes sorts maps by key. */
-    private static JsonNode map(List<?> entries) {
+    private JsonNode map(List<?> entries) {
         TreeMap<String, JsonNode> sorted = new TreeMap<>();
         for (Object entry : entries) {
             Message pair = (Message) entry;
@@ -75,29 +92,41 @@ final class ObjectJson {
             sorted.put(
                     pair.getField(fields.get(0)).toString(), value(pair.getField(fields.get(1))));
         }
-        return JsonNodeFactory.instance.objectNode().setAll(sorted);
+        return NODES.objectNode().setAll(sorted);
     }
 
-    private static JsonNode value(Object value) {
-        JsonNodeFactory nodes = JsonNodeFactory.instance;
+    private JsonNode value(Object value) {
         if (value instanceof Message message) {
-            JsonNode special = SpecialTypes.toJson(message);
-            if (special != null) {
-                return special;
-            }
-            ObjectNode object = nodes.objectNode();
-            addFields(object, message);
-            return object;
+            return message(message);
         }
         if (value instanceof ByteString bytes) {
-            return nodes.binaryNode(bytes.toByteArray());
+            return NODES.binaryNode(bytes.toByteArray());
         }
-        if (value instanceof EnumValueDescriptor constant) {
-            return nodes.textNode(constant.getName());
+        if (value instanceof Boolean flag) {
+            return NODES.booleanNode(flag);
         }
-        if (value instanceof Integer || value instanceof Long) {
-            return nodes.numberNode(((Number) value).longValue());
+        if (value instanceof Double number) {
+            return Double.isFinite(number)
+                    ? NODES.numberNode(number)
+                    : NODES.textNode(number.toString());
         }
-        return value instanceof String text ? nodes.textNode(text) : nodes.pojoNode(value);
+        return value instanceof Number number
+                ? NODES.numberNode(number.longValue())
+                : NODES.textNode(value.toString());
+    }
+
+    private JsonNode message(Message message) {
+        FieldDescriptor only = SpecialTypes.shownField(message);
+        if (only != null) {
+            return field(only, message.getField(only));
+        }
+        JsonNode special = SpecialTypes.toJson(message);
+        if (special == null) {
+            return fill(NODES.objectNode(), message);
+        }
+        if (special.isBinary()) {
+            decoded.addGap(special, message);
+        }
+        return special;
     }
 }

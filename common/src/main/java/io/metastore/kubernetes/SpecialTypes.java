@@ -1,13 +1,17 @@
 package io.metastore.kubernetes;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -23,8 +27,22 @@ import org.jspecify.annotations.Nullable;
 /** Messages that are not objects in Kubernetes' JSON, but texts, numbers, lists or JSON. */
 final class SpecialTypes {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+    /** Leaves room for the object around it, because JSON is written up to a depth of 1,000. */
+    private static final int DEPTH_MAX = 500;
+
     private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+            JsonMapper.builder(
+                            JsonFactory.builder()
+                                    .streamReadConstraints(
+                                            StreamReadConstraints.builder()
+                                                    .maxNestingDepth(DEPTH_MAX)
+                                                    .build())
+                                    .build())
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                    .build();
 
     private static final DateTimeFormatter SECONDS =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss'Z'").withZone(ZoneOffset.UTC);
@@ -43,19 +61,36 @@ final class SpecialTypes {
                     "IntOrString", SpecialTypes::intOrString,
                     "FieldsV1", message -> json((ByteString) field(message, "Raw")),
                     "RawExtension", message -> json((ByteString) field(message, "raw")),
-                    "ExtraValue", message -> ObjectJson.list((List<?>) field(message, "items")),
-                    "Verbs", message -> ObjectJson.list((List<?>) field(message, "items")));
+                    "JSON", message -> json((ByteString) field(message, "raw")));
+
+    /** The beginning of the names of messages that are either a schema or their other field. */
+    private static final String EITHER = "JSONSchemaPropsOr";
 
     private SpecialTypes() {}
 
-    /** Whether {@link #toJson} translates messages of this type. */
+    /** Whether {@link #shownField} or {@link #toJson} has a result for messages of this type. */
     static boolean isOne(Descriptor type) {
-        return TRANSLATIONS.containsKey(type.getName());
+        String name = Schema.name(type);
+        return TRANSLATIONS.containsKey(name) || name.startsWith(EITHER) || isList(type);
     }
 
-    /** Returns null for a message that is an object in JSON. */
+    private static boolean isList(Descriptor type) {
+        return type.getFieldCount() == 1 && Schema.rule(type.getField(0)) == Schema.Rule.ONLY;
+    }
+
+    /** The field that JSON has in the place of the message; null for most messages. */
+    static @Nullable FieldDescriptor shownField(Message message) {
+        Descriptor type = message.getDescriptorForType();
+        if (Schema.name(type).startsWith(EITHER)) {
+            FieldDescriptor schema = type.findFieldByName("schema");
+            return message.hasField(schema) ? schema : type.getField(1 - schema.getIndex());
+        }
+        return isList(type) ? type.getField(0) : null;
+    }
+
+    /** Returns null for a message that is an object in JSON, and bytes if it cannot be read. */
     static @Nullable JsonNode toJson(Message message) {
-        var translation = TRANSLATIONS.get(message.getDescriptorForType().getName());
+        var translation = TRANSLATIONS.get(Schema.name(message.getDescriptorForType()));
         return translation == null ? null : translation.apply(message);
     }
 
@@ -106,7 +141,7 @@ final class SpecialTypes {
         try {
             JsonNode parsed = JSON.readTree(raw.toStringUtf8());
             return parsed.isMissingNode() ? NODES.nullNode() : parsed;
-        } catch (JsonProcessingException e) {
+        } catch (JsonProcessingException | NumberFormatException e) {
             return NODES.binaryNode(raw.toByteArray());
         }
     }

@@ -1,57 +1,67 @@
 package io.metastore.query;
 
+import com.fasterxml.jackson.core.io.NumberInput;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Says that a field exists or has a value, or the opposite. Immutable. */
-final class Condition {
-    private final FieldPath path;
-    private final boolean negated;
-    private final @Nullable String value;
-    private final @Nullable BigDecimal number;
-    private final boolean equalsMissing;
-
-    /**
-     * @param value null if the field only needs to exist
-     * @param label whether the field is a label. Other fields count as empty if they are missing,
-     *     because Kubernetes leaves empty ones out
-     */
-    Condition(FieldPath path, boolean negated, @Nullable String value, boolean label) {
-        this.path = path;
-        this.negated = negated;
-        this.value = value;
-        this.number = value == null ? null : number(value);
-        this.equalsMissing = !label && value != null && value.isEmpty();
+/**
+ * Says that a field exists or passes a test, or the opposite.
+ *
+ * @param test for a field that is there and not null
+ * @param missingPasses what a missing field counts as, before the negation
+ */
+record Condition(FieldPath path, boolean negated, Predicate<JsonNode> test, boolean missingPasses) {
+    static Condition exists(FieldPath path, boolean negated) {
+        return new Condition(path, negated, field -> true, false);
     }
 
-    private static @Nullable BigDecimal number(String text) {
+    /** The field, or one of its elements, has one of the values. */
+    static Condition oneOf(
+            FieldPath path, boolean negated, List<String> values, boolean missingPasses) {
+        List<BigDecimal> numbers =
+                values.stream().map(Condition::number).filter(Objects::nonNull).toList();
+        Predicate<JsonNode> test =
+                field ->
+                        field.isNumber()
+                                ? numbers.stream()
+                                        .anyMatch(each -> each.compareTo(field.decimalValue()) == 0)
+                                : field.isValueNode() && values.contains(field.asText());
+        return new Condition(path, negated, field -> any(field, test), missingPasses);
+    }
+
+    /** The field, or one of its elements, is a number or the text of one, and passes the test. */
+    static Condition ofNumber(FieldPath path, Predicate<BigDecimal> accepted) {
+        Predicate<JsonNode> test =
+                field -> {
+                    BigDecimal number =
+                            field.isNumber() ? field.decimalValue() : number(field.asText());
+                    return number != null && accepted.test(number);
+                };
+        return new Condition(path, false, field -> any(field, test), false);
+    }
+
+    /** Null if the text is no number. */
+    static @Nullable BigDecimal number(String text) {
         try {
-            return new BigDecimal(text);
-        } catch (NumberFormatException notOne) {
+            // The parser of Java takes seconds for a value that is full of digits.
+            return NumberInput.parseBigDecimal(text, true);
+        } catch (NumberFormatException | ArithmeticException notOne) {
             return null;
         }
     }
 
-    FieldPath path() {
-        return path;
+    private static boolean any(JsonNode field, Predicate<JsonNode> test) {
+        return field.isArray()
+                ? field.valueStream().anyMatch(element -> any(element, test))
+                : test.test(field);
     }
 
-    boolean holdsFor(JsonNode object) {
-        JsonNode field = path.in(object);
-        if (field.isMissingNode() || field.isNull()) {
-            return equalsMissing != negated;
-        }
-        return (value == null || hasValue(field)) != negated;
-    }
-
-    private boolean hasValue(JsonNode field) {
-        if (field.isArray()) {
-            return field.valueStream().anyMatch(this::hasValue);
-        }
-        if (field.isNumber()) {
-            return number != null && field.decimalValue().compareTo(number) == 0;
-        }
-        return field.isValueNode() && field.asText().equals(value);
+    boolean holdsFor(JsonNode field) {
+        boolean missing = field.isMissingNode() || field.isNull();
+        return (missing ? missingPasses : test.test(field)) != negated;
     }
 }

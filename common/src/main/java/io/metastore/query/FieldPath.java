@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.metastore.kubernetes.DecodedObject;
 import java.util.List;
 
 /**
@@ -22,6 +23,24 @@ record FieldPath(String text, List<String> names) {
     /** The field, a list of what several elements have there, or the missing node. */
     JsonNode in(JsonNode object) {
         return from(object, 0);
+    }
+
+    /** Whether the field may be among those that the JSON of the object lacks. */
+    boolean mayBeHiddenIn(DecodedObject object) {
+        return mayBeHidden(object, object.json(), 0);
+    }
+
+    private boolean mayBeHidden(DecodedObject object, JsonNode node, int step) {
+        if (step == names.size()) {
+            return false;
+        }
+        String name = names.get(step);
+        if (!node.isArray()) {
+            return object.mayHide(node, name) || mayBeHidden(object, node.path(name), step + 1);
+        }
+        return isIndex(name)
+                ? mayBeHidden(object, node.path(Integer.parseInt(name)), step + 1)
+                : node.valueStream().anyMatch(element -> mayBeHidden(object, element, step));
     }
 
     private JsonNode from(JsonNode node, int step) {

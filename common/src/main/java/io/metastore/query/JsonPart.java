@@ -3,6 +3,7 @@ package io.metastore.query;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
@@ -27,8 +28,13 @@ final class JsonPart {
 
     private JsonPart() {}
 
-    /** Null unless the value is one object or one list, and the fields are not too many. */
-    static @Nullable JsonNode parse(ByteString value, FieldTree wanted) {
+    /**
+     * Null unless the value is one object or one list.
+     *
+     * @throws StreamConstraintsException if the fields are too many, or the value is too deep
+     */
+    static @Nullable JsonNode parse(ByteString value, FieldTree wanted)
+            throws StreamConstraintsException {
         if (!beginsWithBracket(value)) {
             return null;
         }
@@ -36,6 +42,8 @@ final class JsonPart {
             json.nextToken();
             JsonNode part = new JsonPart().read(json, wanted);
             return json.nextToken() == null ? part : null;
+        } catch (StreamConstraintsException tooLarge) {
+            throw tooLarge;
         } catch (IOException | NumberFormatException notJson) {
             return null;
         }
@@ -53,7 +61,7 @@ final class JsonPart {
     /** The parser limits the depth. */
     private JsonNode read(JsonParser json, FieldTree wanted) throws IOException {
         if (++nodes > NODES_MAX) {
-            throw new IOException("too many elements");
+            throw new StreamConstraintsException("too many elements");
         }
         return switch (json.currentToken()) {
             case START_OBJECT -> object(json, wanted);

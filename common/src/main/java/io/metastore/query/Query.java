@@ -1,11 +1,14 @@
 package io.metastore.query;
 
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import io.metastore.kubernetes.DecodedObject;
 import io.metastore.kubernetes.FieldTree;
 import io.metastore.kubernetes.KubernetesValues;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +31,25 @@ public final class Query {
         UNREADABLE
     }
 
+    /** Why a result may not be what the whole value would give. */
+    public enum Gap {
+        NONE,
+        /** An object has unknown fields where the query looks. They have counted as missing. */
+        UNKNOWN_FIELDS,
+        /** The value is unreadable only because it exceeds a limit. */
+        TOO_LARGE
+    }
+
     /**
      * What a query makes of a value.
      *
      * @param fields of a value that matches: a JSON object with the selected paths as its names,
      *     and null for a missing field. Null if the query selects none
      */
-    public record Result(Verdict verdict, @Nullable String fields) {}
+    public record Result(Verdict verdict, @Nullable String fields, Gap gap) {}
+
+    private static final Result UNREADABLE = new Result(Verdict.UNREADABLE, null, Gap.NONE);
+    private static final Result TOO_LARGE = new Result(Verdict.UNREADABLE, null, Gap.TOO_LARGE);
 
     private final List<Condition> conditions;
     private final List<FieldPath> selected;
@@ -44,12 +59,16 @@ public final class Query {
     private Query(List<Condition> conditions, List<FieldPath> selected) {
         this.conditions = conditions;
         this.selected = selected;
-        this.tested = needed(conditions.stream().map(Condition::path));
-        this.shown = needed(selected.stream());
+        this.tested = needed(conditions.stream().map(Condition::path).toList());
+        this.shown = needed(selected);
     }
 
-    private static FieldTree needed(Stream<FieldPath> paths) {
-        return FieldTree.of(paths.map(FieldPath::needed).toList());
+    private static FieldTree needed(List<FieldPath> paths) {
+        List<List<String>> needed = new ArrayList<>(paths.stream().map(FieldPath::needed).toList());
+        if (paths.stream().anyMatch(ResourceVersion::isReadBy)) {
+            needed.addAll(ResourceVersion.NEEDED);
+        }
+        return FieldTree.of(needed);
     }
 
     /**
@@ -63,7 +82,7 @@ public final class Query {
     public static Query parse(String selector, String where, String select) {
         return new Query(
                 Stream.concat(
-                                new QueryParser("selector", selector).labels().stream(),
+                                new SelectorParser(selector).conditions().stream(),
                                 new QueryParser("where", where).conditions().stream())
                         .toList(),
                 List.copyOf(new QueryParser("select", select).paths()));
@@ -79,41 +98,80 @@ public final class Query {
         return selected.stream().map(FieldPath::text).toList();
     }
 
-    /** Reads only the fields that it needs: those to show only if the value matches. */
+    /** For a value without a revision. */
     public Result apply(ByteString value) {
-        if (KubernetesValues.isEncrypted(value)) {
-            return new Result(Verdict.ENCRYPTED, null);
-        }
-        if (!conditions.isEmpty()) {
-            JsonNode object = read(value, tested);
-            if (object == null) {
-                return new Result(Verdict.UNREADABLE, null);
-            }
-            for (Condition condition : conditions) {
-                if (!condition.holdsFor(object)) {
-                    return new Result(Verdict.DIFFERS, null);
-                }
-            }
-        }
-        return selected.isEmpty() ? new Result(Verdict.MATCHES, null) : show(value);
+        return apply(value, 0);
     }
 
-    private Result show(ByteString value) {
-        JsonNode object = read(value, shown);
+    /**
+     * Reads only the fields that it needs: those to show only if the value matches.
+     *
+     * @param modRevision of the key, which is the resource version of an object; 0 for none
+     */
+    public Result apply(ByteString value, long modRevision) {
+        if (KubernetesValues.isEncrypted(value)) {
+            return new Result(Verdict.ENCRYPTED, null, Gap.NONE);
+        }
+        try {
+            Result result =
+                    conditions.isEmpty()
+                            ? new Result(Verdict.MATCHES, null, Gap.NONE)
+                            : test(read(value, modRevision, tested));
+            return result.verdict() == Verdict.MATCHES && !selected.isEmpty()
+                    ? show(read(value, modRevision, shown), result.gap())
+                    : result;
+        } catch (StreamConstraintsException tooLarge) {
+            return TOO_LARGE;
+        }
+    }
+
+    private Result test(@Nullable DecodedObject object) {
         if (object == null) {
-            return new Result(Verdict.UNREADABLE, null);
+            return UNREADABLE;
+        }
+        Verdict verdict = Verdict.MATCHES;
+        Gap gap = Gap.NONE;
+        for (Condition condition : conditions) {
+            boolean holds = condition.holdsFor(condition.path().in(object.json()));
+            if (condition.path().mayBeHiddenIn(object)) {
+                gap = Gap.UNKNOWN_FIELDS;
+                verdict = holds ? verdict : Verdict.DIFFERS;
+            } else if (!holds) {
+                // No unknown field can change this.
+                return new Result(Verdict.DIFFERS, null, Gap.NONE);
+            }
+        }
+        return new Result(verdict, null, gap);
+    }
+
+    private Result show(@Nullable DecodedObject object, Gap ofConditions) {
+        if (object == null) {
+            return UNREADABLE;
         }
         ObjectNode fields = JsonNodeFactory.instance.objectNode();
+        Gap gap = ofConditions;
         for (FieldPath path : selected) {
-            JsonNode field = path.in(object);
+            JsonNode field = path.in(object.json());
             fields.set(path.text(), field.isMissingNode() ? fields.nullNode() : field);
+            if (path.mayBeHiddenIn(object) || object.hasGapIn(field)) {
+                gap = Gap.UNKNOWN_FIELDS;
+            }
         }
         String text = ShownFields.text(fields);
-        return new Result(text == null ? Verdict.UNREADABLE : Verdict.MATCHES, text);
+        return text == null ? TOO_LARGE : new Result(Verdict.MATCHES, text, gap);
     }
 
-    private static @Nullable JsonNode read(ByteString value, FieldTree wanted) {
-        JsonNode object = KubernetesValues.decodePart(value, wanted);
-        return object != null ? object : JsonPart.parse(value, wanted);
+    private static @Nullable DecodedObject read(
+            ByteString value, long modRevision, FieldTree wanted)
+            throws StreamConstraintsException {
+        DecodedObject object = KubernetesValues.decodePart(value, wanted);
+        JsonNode json = object != null ? object.json() : JsonPart.parse(value, wanted);
+        if (json == null) {
+            return null;
+        }
+        if (modRevision > 0) {
+            ResourceVersion.fillIn(json, object != null, modRevision);
+        }
+        return object != null ? object : new DecodedObject(json);
     }
 }

@@ -1,154 +1,131 @@
 package io.metastore.query;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 
-/**
- * Reads one part of a query: items with commas between them. A backslash takes the meaning from the
- * next character. Used once.
- */
+/** Reads conditions on fields, or the paths of fields. Used once. */
 final class QueryParser {
-    static final int CHARACTERS_MAX = 4096;
-    static final int ITEMS_MAX = 32;
     static final int NAMES_MAX = 32;
 
-    private static final String ENDS_OF_LABELS = ",=!<>~() \t";
-    private static final String ENDS_OF_NAMES = ENDS_OF_LABELS + ".[]{}";
+    private static final String ENDS_OF_NAMES = ",=!<>~() \t.[]{}";
+    private static final String QUOTES = "\"'";
 
-    private final String part;
-    private final String text;
-    private int at;
+    private final QueryText text;
 
     QueryParser(String part, String text) {
-        this.part = part;
-        this.text = text;
-        if (text.length() > CHARACTERS_MAX) {
-            throw new QueryException(part, "has more than " + CHARACTERS_MAX + " characters");
-        }
-    }
-
-    List<Condition> labels() {
-        return items(() -> condition(true));
+        this.text = new QueryText(part, text);
     }
 
     List<Condition> conditions() {
-        return items(() -> condition(false));
+        return text.items(this::condition);
     }
 
     List<FieldPath> paths() {
-        return items(this::path);
+        return text.items(this::path);
     }
 
-    private <T> List<T> items(Supplier<T> item) {
-        List<T> items = new ArrayList<>();
-        if (text.isBlank()) {
-            return items;
+    private Condition condition() {
+        boolean absent = text.take("!");
+        text.skipBlanks();
+        FieldPath path = path();
+        text.skipBlanks();
+        if (absent || text.isAtEndOfItem()) {
+            return Condition.exists(path, absent);
         }
-        do {
-            if (items.size() == ITEMS_MAX) {
-                throw new QueryException(part, "has more than " + ITEMS_MAX + " items");
-            }
-            skipBlanks();
-            items.add(item.get());
-            skipBlanks();
-        } while (take(","));
-        if (at < text.length()) {
-            throw expected("a comma");
+        boolean greater = text.take(">");
+        if (greater || text.take("<")) {
+            return compared(path, greater ? 1 : -1, text.take("="));
         }
-        return items;
-    }
-
-    private Condition condition(boolean label) {
-        boolean absent = take("!");
-        skipBlanks();
-        FieldPath path = label ? label() : path();
-        skipBlanks();
-        if (absent || at == text.length() || text.charAt(at) == ',') {
-            return new Condition(path, absent, null, label);
-        }
-        boolean negated = take("!=");
-        if (!negated && !take("==") && !take("=")) {
-            throw expected("=, != or a comma");
+        boolean negated = text.take("!=");
+        if (!negated && !text.take("==") && !text.take("=")) {
+            throw text.expected("=, !=, >, >=, <, <= or a comma");
         }
         // Whoever writes => or =~ expects an operator, and would find nothing.
-        if (at < text.length() && "<>~=".indexOf(text.charAt(at)) >= 0) {
-            throw expected("a value, or a backslash if this is part of it,");
+        if (text.isBefore("<>~=")) {
+            throw text.expected("a value, or a backslash if this is part of it,");
         }
-        return new Condition(path, negated, word(",").strip(), label);
+        List<String> values = values();
+        // Kubernetes leaves empty fields out.
+        return Condition.oneOf(path, negated, values, values.contains(""));
     }
 
-    private FieldPath label() {
-        String name = name(ENDS_OF_LABELS, "the name of a label");
-        return new FieldPath(name, List.of("metadata", "labels", name));
+    /** Some values are stored with quotes, such as entity tags. So quotes allow both readings. */
+    private List<String> values() {
+        text.skipBlanks();
+        if (!text.isBefore(QUOTES)) {
+            return List.of(text.word(",").strip());
+        }
+        String quote = text.isBefore("'") ? "'" : "\"";
+        String value = quoted();
+        return List.of(value, quote + value + quote);
+    }
+
+    private String quoted() {
+        String quote = text.isBefore("'") ? "'" : "\"";
+        text.take(quote);
+        String content = text.word(quote);
+        if (!text.take(quote)) {
+            throw text.expected("a closing quote, or a backslash before the opening one,");
+        }
+        return content;
+    }
+
+    /**
+     * @param order 1 if the field must be greater, -1 if it must be less
+     */
+    private Condition compared(FieldPath path, int order, boolean orEqual) {
+        text.skipBlanks();
+        int start = text.place();
+        BigDecimal bound = Condition.number(values().get(0));
+        if (bound == null) {
+            throw text.expected("a number", start);
+        }
+        return Condition.ofNumber(
+                path,
+                number -> {
+                    int found = number.compareTo(bound);
+                    return found == order || (orEqual && found == 0);
+                });
     }
 
     private FieldPath path() {
-        int start = at;
+        int start = text.place();
         List<String> names = new ArrayList<>();
         // Users of kubectl and jq begin with a dot.
-        take(".");
+        text.take(".");
         do {
-            names.add(name(ENDS_OF_NAMES, "the name of a field"));
-            while (take("[")) {
+            names.add(name());
+            while (text.take("[")) {
                 element(names);
             }
-        } while (take("."));
+        } while (text.take("."));
         if (names.size() > NAMES_MAX) {
-            throw new QueryException(part, "has a path of more than " + NAMES_MAX + " names");
+            throw text.wrong("has a path of more than " + NAMES_MAX + " names");
         }
-        return new FieldPath(text.substring(start, at), List.copyOf(names));
+        return new FieldPath(text.since(start), List.copyOf(names));
     }
 
     private void element(List<String> names) {
-        if (take("*]") || take("]")) {
+        if (text.take("*]") || text.take("]")) {
             return;
         }
-        int start = at;
-        String index = word("]");
-        if (!FieldPath.isIndex(index) || !take("]")) {
-            at = start;
-            throw expected("a number or *, and then ],");
+        int start = text.place();
+        String index = text.word("]");
+        if (!FieldPath.isIndex(index) || !text.take("]")) {
+            throw text.expected("a number or *, and then ],", start);
         }
         names.add(index);
     }
 
-    private String name(String ends, String meaning) {
-        String name = word(ends);
+    private String name() {
+        if (text.isBefore(QUOTES)) {
+            return quoted();
+        }
+        String name = text.word(ENDS_OF_NAMES);
         if (name.isEmpty()) {
-            throw expected(meaning);
+            throw text.expected("the name of a field");
         }
         return name;
-    }
-
-    private String word(String ends) {
-        var word = new StringBuilder();
-        while (at < text.length() && ends.indexOf(text.charAt(at)) < 0) {
-            if (take("\\") && at == text.length()) {
-                throw expected("a character after the backslash");
-            }
-            word.append(text.charAt(at++));
-        }
-        return word.toString();
-    }
-
-    private boolean take(String sign) {
-        boolean there = text.startsWith(sign, at);
-        at += there ? sign.length() : 0;
-        return there;
-    }
-
-    private void skipBlanks() {
-        while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
-            at++;
-        }
-    }
-
-    private QueryException expected(String what) {
-        String place =
-                at == text.length()
-                        ? "at the end of \"%s\"".formatted(text)
-                        : "at character %d, before \"%s\"".formatted(at + 1, text.substring(at));
-        return new QueryException(part, "needs " + what + " " + place);
     }
 }

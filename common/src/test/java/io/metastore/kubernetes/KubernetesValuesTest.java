@@ -137,6 +137,56 @@ final class KubernetesValuesTest {
     }
 
     @Test
+    void kinds_and_fields_of_the_newest_and_of_earlier_releases_are_known() throws Exception {
+        assertJson(
+                object(
+                        "v1",
+                        "Pod",
+                        "metadata { clusterName: 'a' } spec { volumes { volumeSource { emptyDir { mode: 448 } } } }"),
+                """
+                {"kind": "Pod", "apiVersion": "v1", "metadata": {"clusterName": "a"},
+                 "spec": {"volumes": [{"emptyDir": {"mode": 448}}], "containers": null}}
+                """);
+        assertThat(Schema.find("policy/v1beta1", "PodSecurityPolicy")).isNotNull();
+        assertThat(Schema.find("autoscaling/v2beta2", "HorizontalPodAutoscaler")).isNotNull();
+        try (InputStream schema = Schema.class.getResourceAsStream("schema.txt")) {
+            assertThat(new String(schema.readNBytes(200), StandardCharsets.UTF_8))
+                    .contains(" to 0" + KubernetesValues.RELEASE.substring(1) + ".");
+        }
+    }
+
+    @Test
+    void the_schema_of_a_custom_resource_is_shown_as_it_was_written() throws Exception {
+        ByteString definition =
+                object(
+                        "apiextensions.k8s.io/v1",
+                        "CustomResourceDefinition",
+                        """
+                spec { versions { schema { openAPIV3Schema {
+                  items { schema { maximum: 1.5 default { raw: '1' } } }
+                  additionalProperties { allows: false } } } } }
+                """);
+
+        assertThat(
+                        JSON.readTree(KubernetesValues.decode(definition).json())
+                                .at("/spec/versions/0/schema/openAPIV3Schema"))
+                .isEqualTo(
+                        JSON.readTree(
+                                """
+                {"items": {"maximum": 1.5, "default": 1}, "additionalProperties": false}
+                """));
+    }
+
+    @Test
+    void embedded_json_that_is_too_deep_counts_as_unknown() throws Exception {
+        String deep = "[".repeat(1000) + "]".repeat(1000);
+        ByteString revision =
+                object("apps/v1", "ControllerRevision", "data { raw: '" + deep + "' }");
+
+        assertThat(KubernetesValues.decode(revision).unknownFields()).isTrue();
+    }
+
+    @Test
     void an_unknown_kind_is_shown_with_field_numbers() throws Exception {
         ByteString lease =
                 object("coordination.k8s.io/v1", "Lease", "metadata { name: 'a' }").substring(4);

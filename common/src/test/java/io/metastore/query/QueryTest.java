@@ -7,10 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
 import io.metastore.kubernetes.KubernetesValues;
+import io.metastore.query.Query.Gap;
 import io.metastore.query.Query.Verdict;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,7 @@ final class QueryTest {
                     """
                     {"metadata": {"labels": {"app": "web", "a.io/b": "c", "empty": ""}},
                      "pool": 5.0, "on": true, "nothing": null, "a.b": "x,y", "text": "\\u00e4",
+                     "tag": "\\"7\\"", "port": "80",
                      "list": [{"n": 1, "in": ["p"]}, {"n": 2, "in": ["q", "r"]}, {}]}
                     """);
 
@@ -49,6 +52,17 @@ final class QueryTest {
                                        | list.n!=2              | DIFFERS
                                        | list.other             | DIFFERS
                                        | metadata=              | DIFFERS
+                                       | text="ä",pool="5"      | MATCHES
+                                       | text!="ä"              | DIFFERS
+                                       | "a.b" = 'x,y',other="" | MATCHES
+                                       | tag="7",tag=\\"7\\"    | MATCHES
+                                       | pool>3,pool>=5,pool<=5 | MATCHES
+                                       | pool>5                 | DIFFERS
+                                       | pool<5                 | DIFFERS
+                                       | list.n>1.5,list.n < 2  | MATCHES
+                                       | port>-1,port<1e3       | MATCHES
+                                       | text<1                 | DIFFERS
+                                       | other<1                | DIFFERS
                     """)
     void all_conditions_must_hold(String selector, String where, Verdict verdict) {
         Query query = Query.parse(orEmpty(selector), orEmpty(where), "");
@@ -70,10 +84,14 @@ final class QueryTest {
             delimiter = '|',
             textBlock =
                     """
-                    app in (a) |        |     | selector needs =, != or a comma at character 5, before "in (a)"
+                    app is (a) |        |     | selector needs =, !=, in, notin, >, < or a comma at character 5, before "is (a)"
+                    a!=b c=d   |        |     | selector needs a comma at character 6, before "c=d"
                                | a..b=1 |     | where needs the name of a field at character 3, before ".b=1"
                                | a=1,   |     | where needs the name of a field at the end of "a=1,"
-                               | a>1    |     | where needs =, != or a comma at character 2, before ">1"
+                               | a 1    |     | where needs =, !=, >, >=, <, <= or a comma at character 3, before "1"
+                               | a>1Gi  |     | where needs a number at character 3, before "1Gi"
+                               | a="b   |     | where needs a closing quote, or a backslash before the opening one, at the end of "a="b"
+                               | a="b"c |     | where needs a comma at character 6, before "c"
                                | a=~b   |     | where needs a value, or a backslash if this is part of it, at character 3, before "~b"
                                | !a=1   |     | where needs a comma at character 3, before "=1"
                                | a[x]   |     | where needs a number or *, and then ], at character 3, before "x]"
@@ -104,6 +122,35 @@ final class QueryTest {
         assertThat(Query.parse("", "", "a").apply(large).verdict()).isEqualTo(Verdict.MATCHES);
         assertThat(Query.parse("", "", "a,a.b").apply(large).verdict())
                 .isEqualTo(Verdict.UNREADABLE);
+    }
+
+    @Test
+    void a_value_beyond_a_limit_is_told_from_one_without_fields() {
+        for (String value :
+                List.of(
+                        "[" + "0,".repeat(JsonPart.NODES_MAX) + "0]",
+                        "[".repeat(1001) + "]".repeat(1001),
+                        "[" + "1".repeat(1001) + "]")) {
+            assertThat(Query.parse("", "x", "").apply(ByteString.copyFromUtf8(value)).gap())
+                    .isEqualTo(Gap.TOO_LARGE);
+        }
+        assertThat(Query.parse("", "x", "").apply(ByteString.copyFromUtf8("[")).gap())
+                .isEqualTo(Gap.NONE);
+    }
+
+    @Test
+    void the_resource_version_of_an_object_is_the_revision_of_its_key() throws IOException {
+        Query query = Query.parse("", "metadata.resourceVersion>41", "metadata.resourceVersion");
+        String manifest = "{\"apiVersion\": \"a.io/v1\", \"kind\": \"A\", \"metadata\": {%s}}";
+        var custom = ByteString.copyFromUtf8(manifest.formatted("\"uid\": \"u\""));
+
+        for (ByteString object : List.of(resource("pod.value"), custom)) {
+            assertThat(query.apply(object, 42).fields())
+                    .isEqualTo("{\"metadata.resourceVersion\":\"42\"}");
+            assertThat(query.apply(object, 41).verdict()).isEqualTo(Verdict.DIFFERS);
+        }
+        assertThat(query.apply(ByteString.copyFromUtf8(manifest.formatted("")), 42).verdict())
+                .isEqualTo(Verdict.DIFFERS);
     }
 
     @Test
@@ -148,7 +195,7 @@ final class QueryTest {
             assertThat(JSON.readTree(shown).get(path)).as(path).isEqualTo(field.getValue());
             if (field.getValue().isValueNode() && !field.getValue().isNull()) {
                 String anyElement = path.replaceAll("\\[[0-9]+]", "");
-                String value = field.getValue().asText().replaceAll("[\\\\,<>~=]", "\\\\$0");
+                String value = field.getValue().asText().replaceAll("[\\\\,<>~=\"']", "\\\\$0");
                 if (value.equals(value.strip())) {
                     assertThat(
                                     Query.parse("", anyElement + "=" + value, "")

@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.metastore.api.admin.SearchHit;
 import io.metastore.api.admin.SearchRequest;
 import io.metastore.api.admin.SearchResponse;
+import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.node.access.Caller;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.FindRequest;
@@ -54,8 +55,11 @@ final class SearchCall {
                 SearchResponse.newBuilder()
                         .setRevision(found.revision())
                         .setScanned(found.scanned())
-                        .setEncrypted(found.encrypted())
-                        .setUnreadable(found.unreadable())
+                        .setEncrypted(found.omissions().encrypted())
+                        .setUnreadable(found.omissions().unreadable())
+                        .setTooLarge(found.omissions().tooLarge())
+                        .setWithUnknownFields(found.omissions().unknownFields())
+                        .setKubernetesRelease(KubernetesValues.RELEASE)
                         .setRestricted(found.restricted())
                         .setNext(Objects.requireNonNullElse(found.next(), ByteString.EMPTY));
         for (Found.Hit hit : found.hits()) {

@@ -60,7 +60,7 @@ export const isKubernetes = value =>
 /**
  * The readable form of such a value.
  *
- * @returns {Promise<{form: 'object'|'unknown-kind'|'encrypted', json: string|null}|null>}
+ * @returns {Promise<{form: 'object'|'unknown-fields'|'unknown-kind'|'encrypted', json: string|null}|null>}
  */
 export async function readKubernetes(key, revision, signal) {
   const query = {key, revision: revision || undefined, kubernetes: true};
@@ -71,5 +71,5 @@ export async function readKubernetes(key, revision, signal) {
   if (!found.object) return {form: found.form, json: null};
   // In the order of kubectl.
   const object = {apiVersion: undefined, kind: undefined, ...found.object};
-  return {form: found.form, json: JSON.stringify(object)};
+  return {form: found.unknownFields ? 'unknown-fields' : found.form, json: JSON.stringify(object)};
 }

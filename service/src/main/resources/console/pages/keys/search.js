@@ -26,7 +26,7 @@ const parametersOf = place => ({
 /** Searches step by step, so that the user sees hits early and can stop. */
 function useSearch(place) {
   const [state, setState] = useState({hits: [], scanned: 0, skipped: 0, running: true, more: false, problem: null,
-    restricted: false, stopped: false});
+    restricted: false, stopped: false, tooLarge: 0, unknownFields: 0});
   const controller = useRef(new AbortController());
   useEffect(() => {
     const {signal} = controller.current;
@@ -35,18 +35,22 @@ function useSearch(place) {
       let hits = [];
       let scanned = 0;
       let skipped = 0;
+      let tooLarge = 0;
+      let unknownFields = 0;
       let restricted = false;
       let next;
       do {
         const {data} = await get('api/v1/find', {...query, continue: next}, {signal});
         hits = [...hits, ...data.items.map(item => ({...keyOf(item), fields: item.fields}))];
-        skipped += (data.encrypted ?? 0) + (data.unreadable ?? 0);
+        skipped += (data.encrypted ?? 0) + (data.unreadable ?? 0) - (data.tooLarge ?? 0);
+        tooLarge += data.tooLarge ?? 0;
+        unknownFields += data.unknownFields ?? 0;
         scanned += data.scanned;
         restricted ||= data.restricted === true;
         next = data.continue;
         const full = hits.length >= HITS_MAX;
         setState({hits, scanned, skipped, running: Boolean(next) && !full, more: Boolean(next) && full, problem: null,
-          restricted, stopped: false});
+          restricted, stopped: false, tooLarge, unknownFields});
       } while (next && hits.length < HITS_MAX);
     };
     run().catch(problem => {
@@ -63,7 +67,8 @@ function useSearch(place) {
 
 /** The keys below a prefix that contain a text or meet conditions. @param {{place: import('./place.js').Place}} props */
 export function SearchResults({place}) {
-  const {hits, scanned, skipped, running, more, problem, restricted, stopped, stop} = useSearch(place);
+  const {hits, scanned, skipped, tooLarge, unknownFields, running, more, problem, restricted, stopped, stop} =
+    useSearch(place);
   const options = ['both', 'key', 'value'].map(value => ({value, text: t(`keys.in.${value}`)}));
   const shown = argument(place.prefix);
   const flags = partsOf(place).map(([name, text]) => `--${name}=${text}`);
@@ -75,6 +80,8 @@ export function SearchResults({place}) {
       <span role="status">${t(more ? 'keys.firstHits' : 'keys.hits', {count: hits.length})}
         <span class="quiet"> · ${t('keys.scanned', {count: scanned})}</span></span>
       ${skipped > 0 && html`<span>${t('keys.skipped', {count: skipped})}</span>`}
+      ${tooLarge > 0 && html`<span class="warn">${t('keys.tooLargeToSearch', {count: tooLarge})}</span>`}
+      ${unknownFields > 0 && html`<span class="warn">${t('keys.unknownFields', {count: unknownFields})}</span>`}
       ${restricted && html`<span>${t('keys.restricted')}</span>`}
       ${stopped && html`<span class="warn">${t('keys.stopped')}</span>`}
       ${running && html`<${Button} kind="quiet" onClick=${stop}>${t('keys.stop')}<//>`}

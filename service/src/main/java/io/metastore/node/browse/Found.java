@@ -2,6 +2,7 @@ package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.query.Omissions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision the revision that was searched
  * @param hits in order
  * @param scanned how many keys this step looked at
- * @param encrypted how many of them a query has skipped because Kubernetes has encrypted them
- * @param unreadable how many it has skipped because their values have no fields
+ * @param omissions those of them whose values a query could not read completely
  * @param next where the next step begins, or null if this was the last
  * @param restricted whether the caller may read only some of the keys. Only these are searched
  */
@@ -20,8 +20,7 @@ public record Found(
         long revision,
         List<Hit> hits,
         long scanned,
-        long encrypted,
-        long unreadable,
+        Omissions omissions,
         @Nullable ByteString next,
         boolean restricted) {
     /**

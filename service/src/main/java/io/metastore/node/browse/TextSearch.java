@@ -5,6 +5,7 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.query.ByteSearch;
+import io.metastore.query.Omissions;
 import io.metastore.query.Query;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +27,7 @@ final class TextSearch {
     private final @Nullable ByteSearch text;
     private final PageBudget budget;
     private long scanned;
-    private long encrypted;
-    private long unreadable;
+    private Omissions omissions = Omissions.NONE;
 
     /**
      * @param nanoTime a monotonic clock
@@ -45,8 +45,7 @@ final class TextSearch {
         try (ReadableWalk walk = new ReadableWalk(txn, keys, revision, ROWS_MAX)) {
             walk.seek(request.from().toByteArray());
             ByteString next = search(walk);
-            return new Found(
-                    revision, hits, scanned, encrypted, unreadable, next, keys.restricted());
+            return new Found(revision, hits, scanned, omissions, next, keys.restricted());
         }
     }
 
@@ -71,12 +70,10 @@ final class TextSearch {
             add(version, null);
             return;
         }
-        Query.Result result = request.query().apply(version.getValue());
-        switch (result.verdict()) {
-            case MATCHES -> add(version, result.fields());
-            case ENCRYPTED -> encrypted++;
-            case UNREADABLE -> unreadable++;
-            case DIFFERS -> {}
+        Query.Result result = request.query().apply(version.getValue(), version.getModRevision());
+        omissions = omissions.plus(result);
+        if (result.verdict() == Query.Verdict.MATCHES) {
+            add(version, result.fields());
         }
     }
 

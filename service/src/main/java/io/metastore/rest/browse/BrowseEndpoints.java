@@ -167,8 +167,10 @@ public final class BrowseEndpoints {
                     new ChangeJson(EntryJson.METADATA).hits(json, found.hits());
                     json.writeNumberField("scanned", found.scanned());
                     if (!query.isEmpty()) {
-                        json.writeNumberField("encrypted", found.encrypted());
-                        json.writeNumberField("unreadable", found.unreadable());
+                        json.writeNumberField("encrypted", found.omissions().encrypted());
+                        json.writeNumberField("unreadable", found.omissions().unreadable());
+                        json.writeNumberField("tooLarge", found.omissions().tooLarge());
+                        json.writeNumberField("unknownFields", found.omissions().unknownFields());
                     }
                     if (found.restricted()) {
                         json.writeBooleanField("restricted", true);

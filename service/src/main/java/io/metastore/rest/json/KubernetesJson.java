@@ -20,6 +20,9 @@ public final class KubernetesJson {
         json.writeObjectFieldStart("kubernetes");
         json.writeStringField(
                 "form", decoded.form().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        if (decoded.unknownFields()) {
+            json.writeBooleanField("unknownFields", true);
+        }
         json.writeFieldName("object");
         json.writeRawValue(decoded.json());
         json.writeEndObject();

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.SearchResponse;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.grpc.SoloServer;
+import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -72,6 +75,47 @@ final class FindCommandTest {
             server.reply("KV/Range", keys.build());
 
             assertFinds(new EtcdctlRun(server.endpoint()).asMetastore());
+        }
+    }
+
+    @Test
+    void unknown_fields_are_counted_and_the_resource_version_is_filled_in() throws Exception {
+        // A pod with the name "a", and with field 999 in its spec.
+        byte[] pod =
+                HexFormat.of().parseHex("6b3873000a090a0276311203506f64120a0a030a01611203b83e01");
+        try (var server = new SoloServer()) {
+            EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();
+            assertThat(script.run(new ByteArrayInputStream(pod), List.of("put", "/pod"))).isZero();
+
+            assertThat(script.run("find", "--where=spec.future=1", "-wjson")).isZero();
+            assertThat(script.out())
+                    .isEqualTo(
+                            "{\"incomplete\":{\"encrypted\":0,\"unreadable\":0,\"tooLarge\":0,\"unknownFields\":1}}\n");
+            assertThat(script.err()).contains("1 value with unknown fields", "Kubernetes 1.");
+
+            assertThat(script.run("find", "--select=metadata.resourceVersion")).isZero();
+            assertThat(script.out()).isEqualTo("/pod\t2\n");
+            assertThat(script.err()).isEmpty();
+
+            assertThat(script.run("get", "/pod", "--decode=k8s")).isZero();
+            assertThat(script.err()).contains("has unknown fields, which are not shown");
+        }
+    }
+
+    @Test
+    void the_command_does_not_trust_a_member_with_earlier_rules() {
+        try (var server = new CannedServer()) {
+            server.reply("metastore.v1.Admin/Search", SearchResponse.getDefaultInstance());
+            var key =
+                    KeyValue.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("/db"))
+                            .setValue(ByteString.copyFromUtf8("{\"host\": \"db.internal\"}"));
+            server.reply("KV/Range", RangeResponse.newBuilder().addKvs(key).build());
+            EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();
+
+            assertThat(script.run("find", "--where=host=\"db.internal\"")).isZero();
+
+            assertThat(script.out()).isEqualTo("/db\n");
         }
     }
 

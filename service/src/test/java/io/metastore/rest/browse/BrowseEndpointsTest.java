@@ -93,6 +93,23 @@ final class BrowseEndpointsTest {
     }
 
     @Test
+    void a_page_counts_what_it_could_not_read_completely() throws Exception {
+        // A pod that has only field 15, which pods lack.
+        REST.put("/kv/u/pod", "k8s\0\n\t\n\2v1\22\3Pod\22\2x\1");
+        REST.put("/kv/u/deep", "[".repeat(1001) + "]".repeat(1001));
+
+        JsonNode page = data(REST.get("/api/v1/find?prefix=u/&where=future"));
+
+        assertThat(page.get("unknownFields").asInt()).isOne();
+        assertThat(page.get("tooLarge").asInt()).isOne();
+        assertThat(
+                        data(REST.get("/api/v1/keys/u/pod?kubernetes=true"))
+                                .at("/kubernetes/unknownFields")
+                                .asBoolean())
+                .isTrue();
+    }
+
+    @Test
     void a_prefix_goes_back_to_an_earlier_revision() throws Exception {
         REST.put("/kv/r/a?ttl=600", "old");
         long revision = revision(REST.put("/kv/r/b", "deleted later"));

@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.browse;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
@@ -17,11 +18,18 @@ import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
+import io.metastore.cli.etcdctl.output.LineAnswer;
+import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.query.ByteSearch;
+import io.metastore.query.Omissions;
 import io.metastore.query.Query;
 import io.metastore.query.QueryException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds keys by a text and by the fields of their values. A member of MetaStore checks the fields
@@ -32,10 +40,11 @@ public final class FindCommand {
 
     private static final String DETAILS =
             """
-            Conditions work on values in JSON and on the objects of Kubernetes. They are
-            FIELD=VALUE, FIELD!=VALUE, FIELD (it exists) and !FIELD (it does not). All must hold.
+            -l takes the label selectors of kubectl. --where works on values in JSON and on the
+            objects of Kubernetes. Its conditions are FIELD=VALUE, FIELD!=VALUE, FIELD>NUMBER
+            (also >=, < and <=), FIELD (it exists) and !FIELD (it does not). All must hold.
             A field is a path such as spec.containers[0].image. Without an index, any element of
-            a list counts. Put a backslash before a dot in a name, or before a comma.\
+            a list counts. Put quotes around a name with a dot, or a value with a comma.\
             """;
 
     private final Invocation call;
@@ -43,8 +52,8 @@ public final class FindCommand {
     private final Query query;
     private final Hits hits;
     private boolean hasRead;
-    private long encrypted;
-    private long unreadable;
+    private Omissions omissions = Omissions.NONE;
+    private String release = KubernetesValues.RELEASE;
 
     private FindCommand(Invocation call) {
         Arguments arguments = call.arguments();
@@ -93,61 +102,102 @@ public final class FindCommand {
     }
 
     private int run() {
-        if (query.isEmpty()) {
-            searchText();
-        } else if (!searchOnMember()) {
-            searchHere();
+        Optional<SearchResponse> first = query.isEmpty() ? Optional.empty() : firstPage();
+        // A member without a release reads conditions by other rules, and hides what it misses.
+        if (first.isPresent() && !first.get().getKubernetesRelease().isEmpty()) {
+            searchOnMember(first.get());
+        } else {
+            searchHereIfPermitted();
         }
         hits.end();
-        skipped(encrypted, "that Kubernetes has encrypted");
-        skipped(unreadable, "in neither JSON nor a known format of Kubernetes");
-        return ExitCodes.OK;
+        return report();
     }
 
     /** Only a member can leave out the keys that a user may not read. */
-    private void searchText() {
+    private void searchHereIfPermitted() {
         try {
             searchHere();
         } catch (StatusRuntimeException failure) {
             String message = failure.getStatus().getDescription();
-            if (hasRead
-                    || request.getText().isEmpty()
-                    || !EtcdError.PERMISSION_DENIED.message().equals(message)
-                    || !searchOnMember()) {
+            if (hasRead || !EtcdError.PERMISSION_DENIED.message().equals(message)) {
                 throw failure;
             }
+            SearchResponse first = firstPage().orElseThrow(() -> failure);
+            if (!query.isEmpty() && first.getKubernetesRelease().isEmpty()) {
+                call.terminal()
+                        .note(
+                                "this member is an earlier MetaStore: it takes quotes as part of a value, and may miss fields of Kubernetes");
+            }
+            searchOnMember(first);
         }
     }
 
-    private void skipped(long values, String reason) {
+    /** Says what the answer lacks, and returns the exit code. */
+    private int report() {
+        note("skipped", omissions.encrypted(), "that Kubernetes has encrypted");
+        note(
+                "skipped",
+                omissions.unreadable() - omissions.tooLarge(),
+                "in neither JSON nor a known format of Kubernetes");
+        note(
+                "skipped",
+                omissions.tooLarge(),
+                "whose fields are too many, too deep or too large; use get to read them");
+        note(
+                "the answer may be wrong for",
+                omissions.unknownFields(),
+                "with unknown fields where the query looks; those of Kubernetes %s are known"
+                        .formatted(release));
+        if (call.output().isJson() && omissions.tooLarge() + omissions.unknownFields() > 0) {
+            Map<String, @Nullable Object> counts = new LinkedHashMap<>();
+            counts.put("encrypted", omissions.encrypted());
+            counts.put("unreadable", omissions.unreadable());
+            counts.put("tooLarge", omissions.tooLarge());
+            counts.put("unknownFields", omissions.unknownFields());
+            call.print(new LineAnswer("", ByteString.EMPTY, Map.of("incomplete", counts)));
+        }
+        return omissions.tooLarge() > 0 ? ExitCodes.ERROR : ExitCodes.OK;
+    }
+
+    private void note(String before, long values, String after) {
         if (values > 0) {
             call.terminal()
                     .note(
-                            "skipped %d value%s %s"
-                                    .formatted(values, values == 1 ? "" : "s", reason));
+                            "%s %d value%s %s"
+                                    .formatted(before, values, values == 1 ? "" : "s", after));
         }
     }
 
-    /** False if the server cannot search. */
-    private boolean searchOnMember() {
-        SearchResponse page;
+    /** Empty if the server cannot search, or cannot read a query that this program has read. */
+    private Optional<SearchResponse> firstPage() {
         try {
-            page = page(request);
+            return Optional.of(page(request));
         } catch (StatusRuntimeException failure) {
-            if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return false;
+            Status.Code code = failure.getStatus().getCode();
+            if (code == Status.Code.UNIMPLEMENTED || code == Status.Code.INVALID_ARGUMENT) {
+                return Optional.empty();
             }
             throw failure;
         }
-        if (page.getRestricted()) {
+    }
+
+    private void searchOnMember(SearchResponse first) {
+        if (first.getRestricted()) {
             call.terminal().note("searching only the keys that this user may read");
         }
+        release = first.getKubernetesRelease();
+        SearchResponse page = first;
         while (true) {
             page.getHitsList().forEach(hit -> hits.add(hit.getKv(), hit.getFields()));
-            encrypted += page.getEncrypted();
-            unreadable += page.getUnreadable();
+            omissions =
+                    omissions.plus(
+                            new Omissions(
+                                    page.getEncrypted(),
+                                    page.getUnreadable(),
+                                    page.getTooLarge(),
+                                    page.getWithUnknownFields()));
             if (page.getNext().isEmpty()) {
-                return true;
+                return;
             }
             var rest = request.toBuilder().setRevision(page.getRevision()).setFrom(page.getNext());
             page = page(rest.build());
@@ -192,12 +242,10 @@ public final class FindCommand {
             hits.add(key, "");
             return;
         }
-        Query.Result result = query.apply(key.getValue());
-        switch (result.verdict()) {
-            case MATCHES -> hits.add(key, result.fields() == null ? "" : result.fields());
-            case ENCRYPTED -> encrypted++;
-            case UNREADABLE -> unreadable++;
-            case DIFFERS -> {}
+        Query.Result result = query.apply(key.getValue(), key.getModRevision());
+        omissions = omissions.plus(result);
+        if (result.verdict() == Query.Verdict.MATCHES) {
+            hits.add(key, result.fields() == null ? "" : result.fields());
         }
     }
 }

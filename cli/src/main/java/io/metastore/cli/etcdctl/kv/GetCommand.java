@@ -58,7 +58,7 @@ public final class GetCommand {
         if (call.output().isTable() && call.isEtcdctl()) {
             throw Answer.unsupported("table");
         }
-        UnaryOperator<RangeResponse> decoder = decoder(arguments.text("decode"));
+        UnaryOperator<RangeResponse> decoder = decoder(call);
         long revision = TimeFlags.revision(call, request.getSerializable());
         request = request.toBuilder().setRevision(revision).build();
         RangeResponse response =
@@ -71,10 +71,11 @@ public final class GetCommand {
         return found || !arguments.isOn("fail") ? ExitCodes.OK : ExitCodes.ERROR;
     }
 
-    private static UnaryOperator<RangeResponse> decoder(String format) {
+    private static UnaryOperator<RangeResponse> decoder(Invocation call) {
+        String format = call.arguments().text("decode");
         return switch (format) {
             case "" -> UnaryOperator.identity();
-            case "k8s" -> DecodedValues::ofKubernetes;
+            case "k8s" -> response -> DecodedValues.ofKubernetes(response, call.terminal()::note);
             default ->
                     throw new CommandFailure(
                             ExitCodes.BAD_FEATURE, "--decode can only be k8s, not " + format);

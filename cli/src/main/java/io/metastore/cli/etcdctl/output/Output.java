@@ -53,6 +53,10 @@ public final class Output {
         return format.equals("fields");
     }
 
+    public boolean isJson() {
+        return format.equals("json");
+    }
+
     public boolean isTable() {
         return format.equals("table");
     }
