@@ -51,6 +51,9 @@ final class DiagnoseReport implements AutoCloseable {
     private final Invocation call;
     private final String program;
 
+    /** For whoever gets the file without the notes of the command. */
+    private final StringBuilder incomplete = new StringBuilder();
+
     DiagnoseReport(OutputStream file, Invocation call, String program) {
         this.zip = new ZipOutputStream(file);
         this.call = call;
@@ -142,15 +145,22 @@ final class DiagnoseReport implements AutoCloseable {
     }
 
     private void missing(String name, String reason) {
-        call.terminal().note("%s is incomplete: %s".formatted(name, reason));
+        String line = "%s is incomplete: %s".formatted(name, reason);
+        call.terminal().note(line);
+        incomplete.append(line).append('\n');
     }
 
     void log(Path file) throws IOException {
         try (var log = new RandomAccessFile(file.toFile(), "r")) {
             byte[] end = new byte[(int) Math.min(LOG_BYTES_MAX, log.length())];
-            log.seek(log.length() - end.length);
+            long start = log.length() - end.length;
+            log.seek(start);
             log.readFully(end);
-            add("log/" + file.getFileName(), end);
+            String name = "log/" + file.getFileName();
+            add(name, end);
+            if (start > 0) {
+                missing(name, "its first %d bytes are left out".formatted(start));
+            }
         }
     }
 
@@ -162,6 +172,10 @@ final class DiagnoseReport implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        zip.close();
+        try (zip) {
+            if (!incomplete.isEmpty()) {
+                add("incomplete.txt", incomplete.toString().getBytes(UTF_8));
+            }
+        }
     }
 }

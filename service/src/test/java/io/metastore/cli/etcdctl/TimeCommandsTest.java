@@ -62,6 +62,9 @@ final class TimeCommandsTest {
             assertThat(script.out()).isEmpty();
             assertThat(script.run("get", "/a", "--at=1h")).isOne();
             assertThat(script.err()).contains("that time has been compacted");
+            assertThat(script.run("history", "/a", "--since=1h", "-wjson")).isZero();
+            assertThat(script.err()).contains("have been compacted");
+            assertThat(script.out()).contains("{\"incomplete\":{\"compactRevision\":");
             assertThat(script.run("watch", "/a", "--since=1h")).isEqualTo(5);
             assertThat(script.err()).contains("that time has been compacted");
             assertThat(script.run("get", "/a", "--at=100")).isOne();

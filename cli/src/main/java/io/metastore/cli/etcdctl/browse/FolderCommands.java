@@ -10,6 +10,7 @@ import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.output.LineAnswer;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Shows keys as folders. */
 public final class FolderCommands {
@@ -64,18 +65,27 @@ public final class FolderCommands {
         if (call.output().isSimple()) {
             call.print(new LineAnswer("", prefix, Map.of()));
         }
-        level(call, prefix, 1);
+        var closed = new AtomicLong();
+        level(call, prefix, 1, closed);
+        if (closed.get() > 0 && !call.arguments().isGiven("depth")) {
+            call.terminal()
+                    .note(
+                            "the keys of %d folder%s are not shown; --depth shows more than %d levels"
+                                    .formatted(closed.get(), closed.get() == 1 ? "" : "s", DEPTH));
+        }
         return ExitCodes.OK;
     }
 
-    private static void level(Invocation call, ByteString prefix, long depth) {
+    private static void level(Invocation call, ByteString prefix, long depth, AtomicLong closed) {
         Folder.list(
                 call.client(),
                 prefix,
                 entry -> {
                     call.print(entry.line("  ".repeat((int) depth)));
                     if (entry.isFolder() && depth < call.arguments().number("depth")) {
-                        level(call, prefix.concat(entry.name()), depth + 1);
+                        level(call, prefix.concat(entry.name()), depth + 1, closed);
+                    } else if (entry.isFolder()) {
+                        closed.incrementAndGet();
                     }
                 });
     }

@@ -9,6 +9,7 @@ import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
@@ -32,6 +33,7 @@ public final class HistoryCommand {
     private final Invocation call;
     private final ByteString key;
     private boolean serverHasTimes = true;
+    private boolean hasShown;
 
     private HistoryCommand(Invocation call, ByteString key) {
         this.call = call;
@@ -56,16 +58,33 @@ public final class HistoryCommand {
         HistoryCommand history = new HistoryCommand(call, Numbers.bytes(words.get(0)));
         long from = history.revisionOf(TimeFlags.SINCE, 0) + 1;
         long to = history.revisionOf(TimeFlags.AT, history.read(0).revision());
-        long first = history.follow(from, to);
-        if (first > 0) {
+        history.list(from, to);
+        return ExitCodes.OK;
+    }
+
+    private void list(long from, long to) {
+        for (long first = follow(from, to); first > 0; first = follow(first + 1, to)) {
+            if (hasShown || first > to) {
+                throw new CommandFailure(
+                        ExitCodes.ERROR,
+                        "the history was compacted up to revision %d while it was read; run the command again"
+                                .formatted(first));
+            }
+            call.terminal()
+                    .note("versions before revision %d have been compacted".formatted(first));
+            if (call.output().isJson() && call.arguments().isGiven(TimeFlags.SINCE)) {
+                call.print(
+                        new LineAnswer(
+                                "",
+                                ByteString.EMPTY,
+                                Map.of("incomplete", Map.of("compactRevision", first))));
+            }
             // Before this revision, only the version that was current then is left.
-            history.show(
-                    history.read(first).version().stream()
+            show(
+                    read(first).version().stream()
                             .map(version -> Event.newBuilder().setKv(version).build())
                             .toList());
-            history.follow(first + 1, to);
         }
-        return ExitCodes.OK;
     }
 
     private long revisionOf(String flag, long absent) {
@@ -112,13 +131,21 @@ public final class HistoryCommand {
                 if (response.getCompactRevision() > 0) {
                     return response.getCompactRevision();
                 }
+                if (response.getCanceled()) {
+                    throw new CommandFailure(
+                            ExitCodes.ERROR,
+                            "the server has canceled the reading of the history: "
+                                    + response.getCancelReason());
+                }
                 show(
                         response.getEventsList().stream()
                                 .filter(event -> event.getKv().getModRevision() <= to)
                                 .toList());
-                boolean created = response.getCreated();
-                if (!created && response.getHeader().getRevision() >= to) {
+                if (WatchStream.completeUpTo(response) >= to) {
                     return 0;
+                }
+                if (response.getEventsCount() > 0) {
+                    stream.requestProgress();
                 }
             }
         }
@@ -139,6 +166,7 @@ public final class HistoryCommand {
     }
 
     private void show(Event event, long second) {
+        hasShown = true;
         KeyValue version = event.getKv();
         boolean put = event.getType() == Event.EventType.PUT;
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();

@@ -21,11 +21,16 @@ record DifferenceAnswer(WatchResponse response) implements Answer {
     @Override
     public void simple(Lines lines) {
         for (Event event : response.getEventsList()) {
-            String sign = event.hasPrevKv() ? "~ " : "+ ";
-            if (event.getType() == EventType.DELETE) {
+            boolean deleted = event.getType() == EventType.DELETE;
+            boolean existed = deleted || event.hasPrevKv() || event.getKv().getVersion() > 1;
+            String sign = existed ? "~ " : "+ ";
+            if (deleted) {
                 sign = "- ";
             }
             lines.key("", ByteString.copyFromUtf8(sign).concat(event.getKv().getKey()));
+            if (existed && !event.hasPrevKv()) {
+                lines.line("  (the previous value is not available)");
+            }
             ByteString before = event.getPrevKv().getValue();
             ByteString after = event.getKv().getValue();
             if (before.isValidUtf8() && after.isValidUtf8()) {

@@ -100,9 +100,12 @@ public final class WatchCommand {
         if (response.getCanceled()) {
             throw new CommandFailure(ExitCodes.INTERRUPTED, "watch is canceled by the server");
         }
-        boolean startIsKnown = response.getCreated() && nextRevision > 0;
-        if (!startIsKnown && response.getHeader().getRevision() > 0) {
-            nextRevision = response.getHeader().getRevision() + 1;
+        long complete =
+                response.getCreated() && nextRevision <= 0
+                        ? response.getHeader().getRevision()
+                        : WatchStream.completeUpTo(response);
+        if (complete > 0) {
+            nextRevision = Math.max(nextRevision, complete + 1);
         }
         EventCommand.run(call, requests.command(), response);
     }

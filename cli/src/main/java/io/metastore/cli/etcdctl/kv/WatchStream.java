@@ -27,6 +27,21 @@ public final class WatchStream implements AutoCloseable {
         requests.onNext(WatchRequest.newBuilder().setCreateRequest(watcher).build());
     }
 
+    /**
+     * The revision up to which a watcher has all its events after a response; 0 if the response
+     * does not tell. The header of a batch does not: etcd puts its current revision there, also
+     * while the watcher is far behind.
+     */
+    public static long completeUpTo(WatchResponse response) {
+        int events = response.getEventsCount();
+        if (events > 0) {
+            return response.getEvents(events - 1).getKv().getModRevision();
+        }
+        return response.getCreated() || response.getCanceled()
+                ? 0
+                : response.getHeader().getRevision();
+    }
+
     private static StatusRuntimeException ended() {
         return Status.UNAVAILABLE.withDescription("the stream has ended").asRuntimeException();
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
@@ -59,6 +60,11 @@ public final class FileCommands {
         while (keys.hasNext()) {
             KeyValue key = keys.next();
             call.terminal().print(line(key));
+            if (call.terminal().out().checkError()) {
+                throw new CommandFailure(
+                        ExitCodes.ERROR,
+                        "cannot write to standard output; the export is incomplete");
+            }
             count++;
         }
         call.terminal().note("%d keys of revision %d".formatted(count, keys.revision()));

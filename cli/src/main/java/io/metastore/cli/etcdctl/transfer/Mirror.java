@@ -192,12 +192,8 @@ final class Mirror {
             return passed;
         }
         response.getEventsList().forEach(event -> change(event, target));
-        int events = response.getEventsCount();
-        long complete =
-                events == 0
-                        ? response.getHeader().getRevision()
-                        : response.getEvents(events - 1).getKv().getModRevision();
-        if (rest.isEmpty() && events > 0) {
+        long complete = WatchStream.completeUpTo(response);
+        if (rest.isEmpty() && response.getEventsCount() > 0) {
             target.reached(new MirrorState(complete, owned.orElseThrow()));
         }
         return Math.max(passed, complete);
