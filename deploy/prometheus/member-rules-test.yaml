@@ -121,6 +121,18 @@ tests:
               runbook_url: members.md#replace-a-member-whose-data-differs
   - interval: 1m
     input_series:
+      - {series: 'metastore_member_trouble{job="prod", instance="m1", cause="disk"}', values: 0+0x10 1+0x80}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreMemberTrouble}
+      - eval_time: 25m
+        alertname: MetaStoreMemberTrouble
+        exp_alerts:
+          - exp_labels: {job: prod, instance: m1, cause: disk, severity: critical}
+            exp_annotations:
+              summary: This member is stuck, or much slower than the others. Its /readyz says why.
+              runbook_url: members.md#a-member-that-half-works
+  - interval: 1m
+    input_series:
       - {series: 'metastore_repair_refused{job="prod", instance="m1"}', values: 0+0x10 1+0x80}
     alert_rule_test:
       - {eval_time: 10m, alertname: MetaStoreRepairRefused}

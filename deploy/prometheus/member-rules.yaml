@@ -80,6 +80,14 @@ groups:
         annotations:
           summary: The data of this member differs from that of the others, and writes are blocked.
           runbook_url: "{{ $externalLabels.metastore_docs }}members.md#replace-a-member-whose-data-differs"
+      - alert: MetaStoreMemberTrouble
+        expr: metastore_member_trouble == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: This member is stuck, or much slower than the others. Its /readyz says why.
+          runbook_url: "{{ $externalLabels.metastore_docs }}members.md#a-member-that-half-works"
       - alert: MetaStoreRepairRefused
         expr: max by (namespace, job) (metastore_repair_refused) == 1
         for: 5m

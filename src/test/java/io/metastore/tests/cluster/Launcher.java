@@ -23,6 +23,7 @@ public final class Launcher implements AutoCloseable {
     private final List<Cluster> clusters = new ArrayList<>();
     private final List<Member> joiners = new ArrayList<>();
     private final List<Network> networks = new ArrayList<>();
+    private final List<LoopDisk> disks = new ArrayList<>();
     private final List<Path> data = new ArrayList<>();
     private @Nullable Cluster once;
     private boolean steady;
@@ -110,6 +111,18 @@ public final class Launcher implements AutoCloseable {
      */
     public Cluster prepareOn(SmallDisk disk, String... moreFlags) {
         return prepare(new Place(disk.mountPoint(), disk.enter(), null, null), moreFlags);
+    }
+
+    /** An empty disk, removed at the end. Needs root. */
+    public LoopDisk newDisk(int megabytes) {
+        var disk = new LoopDisk(newDirectory(), megabytes);
+        disks.add(disk);
+        return disk;
+    }
+
+    /** What {@link #newDisk} has created. */
+    public List<LoopDisk> disks() {
+        return disks;
     }
 
     /** An empty directory, deleted at the end. */
@@ -286,6 +299,8 @@ public final class Launcher implements AutoCloseable {
 
     @Override
     public void close() {
+        // First, because a process that waits for a frozen disk cannot be killed.
+        disks.forEach(LoopDisk::close);
         joiners.forEach(Member::close);
         clusters.forEach(Cluster::close);
         networks.forEach(Network::close);

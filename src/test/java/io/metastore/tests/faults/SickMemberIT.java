@@ -18,12 +18,11 @@ import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.http.Http;
 import io.metastore.tests.junit.OnCluster;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -41,9 +40,9 @@ final class SickMemberIT {
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(5);
     private static final Duration WAIT_MAX = Duration.ofSeconds(15);
     private static final Duration ATTEMPT = Duration.ofMillis(500);
-    private static final List<LoopDisk> DISKS = new ArrayList<>();
 
     private final Cluster cluster;
+    private final List<LoopDisk> disks;
 
     /** A fault that lasts until it is closed. */
     private interface Fault extends AutoCloseable {
@@ -58,32 +57,25 @@ final class SickMemberIT {
     /** Each member has its data and a file of its log on a disk of its own. */
     SickMemberIT(Launcher launcher) {
         cluster = launcher.steady().prepareOnceInNetwork();
-        if (!DISKS.isEmpty()) {
-            return;
+        disks = launcher.disks();
+        if (disks.isEmpty()) {
+            for (Member member : cluster.members()) {
+                Path disk = launcher.newDisk(1024).path();
+                member.start(
+                        "--data-dir",
+                        disk.resolve("data").toString(),
+                        "--log-outputs",
+                        "stderr," + disk.resolve("member.log"));
+            }
+            cluster.start();
         }
-        for (Member member : cluster.members()) {
-            var disk = new LoopDisk(launcher.newDirectory(), 1024);
-            DISKS.add(disk);
-            member.start(
-                    "--data-dir",
-                    disk.path().resolve("data").toString(),
-                    "--log-outputs",
-                    "stderr," + disk.path().resolve("member.log"));
-        }
-        cluster.start();
-    }
-
-    @AfterAll
-    static void removeDisks() {
-        DISKS.forEach(LoopDisk::close);
-        DISKS.clear();
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void the_disk_of_the_leader_hangs(int number) {
         Member sick = cluster.member(number);
-        LoopDisk disk = DISKS.get(number);
+        LoopDisk disk = disks.get(number);
         Sickness frozen =
                 member -> {
                     disk.freeze();
@@ -112,7 +104,7 @@ final class SickMemberIT {
 
     @Test
     void the_disk_of_the_leader_crawls() {
-        LoopDisk disk = DISKS.get(2);
+        LoopDisk disk = disks.get(2);
         Sickness crawling =
                 member ->
                         alternate(disk::freeze, Duration.ofMillis(900), disk::thaw, Duration.ZERO);
