@@ -81,9 +81,17 @@ class NodeMetricsTest {
             metastore_leader_priority 1
             metastore_leader_priority_transfer_failures_total 0
             metastore_leader_priority_transfers_total 0
+            metastore_leader_trouble_handovers_total 0
             metastore_leases 1
             metastore_member_corrupt 0
             metastore_member_recovering 1
+            metastore_member_trouble{cause="apply"} 0
+            metastore_member_trouble{cause="behind"} 0
+            metastore_member_trouble{cause="disk"} 0
+            metastore_member_trouble{cause="pauses"} 0
+            metastore_member_trouble{cause="timer"} 0
+            metastore_member_trouble{cause="unreachable"} 0
+            metastore_process_paused_seconds_total 0
             metastore_repair_last_timestamp_seconds 0
             metastore_repair_refused 0
             metastore_repairs_total 0
