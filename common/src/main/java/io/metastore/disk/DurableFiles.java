@@ -1,6 +1,7 @@
 package io.metastore.disk;
 
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,8 +18,16 @@ public final class DurableFiles {
     /** Replaces a file atomically. Returns when the new content is durable. */
     public static void replace(Path file, byte[] bytes) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.write(fresh, bytes);
-        sync(fresh);
+        // Only a channel that was open during a failed write is sure to hear of it.
+        try (var channel =
+                FileChannel.open(
+                        fresh,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.TRUNCATE_EXISTING,
+                        StandardOpenOption.WRITE)) {
+            Channels.newOutputStream(channel).write(bytes);
+            channel.force(true);
+        }
         move(fresh, file);
     }
 
@@ -31,7 +40,11 @@ public final class DurableFiles {
         sync(to.toAbsolutePath().getParent());
     }
 
-    /** Syncs a file, or the names in a directory, to disk. */
+    /**
+     * Syncs a file, or the names in a directory, to disk. This proves nothing about a file whose
+     * sync has failed before, even in another process: Linux reports the failure once, and keeps
+     * the lost bytes in its cache. Write such a file again under another name.
+     */
     public static void sync(Path path) throws IOException {
         try (var channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);

@@ -1,9 +1,11 @@
 package io.metastore.datadir;
 
+import io.metastore.disk.DurableFiles;
 import io.metastore.disk.PrivateFiles;
 import io.metastore.raft.jraft.storage.DataDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +28,7 @@ public final class PrivateDirectories {
     public static List<String> prepare(Path data, Path wal, Path state) {
         for (Path directory : List.of(data, state.getParent(), wal)) {
             try {
-                PrivateFiles.createDirectory(directory);
+                create(directory);
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot create " + directory, e);
             }
@@ -49,5 +51,21 @@ public final class PrivateDirectories {
             }
         }
         return warnings;
+    }
+
+    /** Creates a directory and its parents durably, unless it exists. */
+    static void create(Path directory) throws IOException {
+        List<Path> changed = new ArrayList<>();
+        Path missing = directory.toAbsolutePath().normalize();
+        while (!Files.exists(missing) && missing.getParent() != null) {
+            missing = missing.getParent();
+            changed.add(missing);
+        }
+        PrivateFiles.createDirectory(directory);
+        for (Path parent : changed) {
+            if (Files.isReadable(parent)) {
+                DurableFiles.sync(parent);
+            }
+        }
     }
 }

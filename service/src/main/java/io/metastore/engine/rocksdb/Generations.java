@@ -29,6 +29,8 @@ final class Generations {
     Optional<Path> newest() {
         try {
             Files.createDirectories(root);
+            // The name of the newest must be durable before the others go.
+            DurableFiles.sync(root);
             List<Path> complete = complete();
             DirectoryTree.delete(building());
             Optional<Path> newest =

@@ -32,6 +32,13 @@ final class PartialSnapshot implements Closeable {
     private static final String PREFIX = "from-";
     private static final Pattern NAME = Pattern.compile("(\\d{1,9})\\.(\\d{1,18})");
 
+    /** Waits until the disk has what was written to a file. */
+    @FunctionalInterface
+    interface Sync {
+        void run(FileChannel file) throws IOException;
+    }
+
+    private final Sync sync;
     private final Path directory;
     private final List<SnapshotListing.File> files;
     private final long[] syncedBytes;
@@ -45,6 +52,13 @@ final class PartialSnapshot implements Closeable {
      */
     PartialSnapshot(Path temporary, long senderId, ByteString encoded, SnapshotListing listing)
             throws IOException {
+        this(temporary, senderId, encoded, listing, file -> file.force(false));
+    }
+
+    PartialSnapshot(
+            Path temporary, long senderId, ByteString encoded, SnapshotListing listing, Sync sync)
+            throws IOException {
+        this.sync = sync;
         UUID digest = UUID.nameUUIDFromBytes(encoded.toByteArray());
         directory = temporary.resolve("%s%x-%s".formatted(PREFIX, senderId, digest));
         files = listing.files();
@@ -116,7 +130,14 @@ final class PartialSnapshot implements Closeable {
 
     private void sync(FileChannel channel) throws IOException {
         if (channel.position() > syncedBytes[openFile]) {
-            channel.force(false);
+            try {
+                sync.run(channel);
+            } catch (IOException e) {
+                // Another sync would succeed without writing anything.
+                open = null;
+                channel.close();
+                throw e;
+            }
             Path before = path(openFile);
             syncedBytes[openFile] = channel.position();
             Files.move(before, path(openFile));

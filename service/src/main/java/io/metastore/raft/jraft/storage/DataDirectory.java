@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,8 +48,7 @@ public final class DataDirectory {
     public VoteFile open() {
         try {
             Vote vote = openVote();
-            // Every entry in the log has a term of at least 1.
-            if (vote.term() > 0 || SegmentList.isIn(log())) {
+            if (hasLog(vote.term())) {
                 var inspection = new LogInspection(log(), SnapshotFiles.newestIndex(snapshots()));
                 inspection.run();
                 segments = inspection.segments();
@@ -56,12 +56,26 @@ public final class DataDirectory {
             // The root may be a volume that is open to others.
             PrivateFiles.createDirectory(log());
             PrivateFiles.createDirectory(snapshots());
+            // A kill or a failed sync may have come after a rename. The member would act on a vote,
+            // or discard the log before a snapshot, that only the system's cache has.
+            DurableFiles.sync(snapshots());
+            DurableFiles.replace(voteFile(), vote.encode());
             return new VoteFile(voteFile(), vote);
         } catch (CorruptLogException e) {
             throw corrupt(e);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot open " + root, e);
         }
+    }
+
+    /** A first start may end while it creates the log. Every entry has a term of at least 1. */
+    boolean hasLog(long term) {
+        return term > 0 || SegmentList.isIn(log());
+    }
+
+    /** Whether no start has come as far as to write the vote file. */
+    boolean isBlank() {
+        return Stream.of(voteFile(), log(), snapshots(), peersFile()).noneMatch(Files::exists);
     }
 
     /**

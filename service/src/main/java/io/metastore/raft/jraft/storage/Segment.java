@@ -9,7 +9,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Consecutive entries in a file of {@link Sectors}, and where each of them is. The file may have
@@ -27,6 +29,9 @@ final class Segment {
     private int[] places = new int[64];
 
     private int count;
+
+    /** Of the last segment, from its scan until it is durable. */
+    private @Nullable ScannedBytes scanned;
 
     /**
      * @param number names the file
@@ -111,6 +116,15 @@ final class Segment {
                     "entry %d cannot be read at byte %d of %s"
                             .formatted(endIndex(), own * Sectors.BYTES, file));
         }
+        if (endIndex == Long.MAX_VALUE) {
+            scanned = new ScannedBytes(file, sectors.slice(0, own * Sectors.BYTES));
+        }
+    }
+
+    /** Makes sure that the disk has the entries that the scan of the last segment has found. */
+    void makeDurable(long freeBytes, SegmentLog.Sync sync) throws IOException {
+        Objects.requireNonNull(scanned).makeDurable(freeBytes, sync);
+        scanned = null;
     }
 
     /** A write that began after a sector proves that this sector had been synced. */

@@ -1,7 +1,6 @@
 package io.metastore.raft.jraft.storage;
 
 import com.alipay.sofa.jraft.entity.LogEntry;
-import io.metastore.disk.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -92,9 +91,9 @@ final class SegmentLog implements Closeable {
     /** Continues a log that was scanned. */
     static SegmentLog open(Path directory, SegmentList scanned, int segmentBytes, Sync sync)
             throws IOException {
-        // A killed process may have left changes that only the system's cache has.
-        DurableFiles.sync(scanned.last().file());
-        DurableFiles.sync(directory);
+        // A kill or a failed sync may have left changes that only the system's cache has. This
+        // also syncs the name of the list.
+        scanned.last().makeDurable(directory.toFile().getUsableSpace(), sync);
         var files = new SegmentFiles(directory, scanned.segments(), ROOM_SEGMENTS * segmentBytes);
         var log = new SegmentLog(directory, files, scanned, segmentBytes, sync);
         log.listed = true;
