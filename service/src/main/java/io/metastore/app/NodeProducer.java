@@ -10,6 +10,7 @@ import io.metastore.app.stop.OrderlyStop;
 import io.metastore.connection.ClientConnections;
 import io.metastore.datadir.ClusterFile;
 import io.metastore.datadir.DirectoryLevel;
+import io.metastore.datadir.LogPlace;
 import io.metastore.datadir.MemberFiles;
 import io.metastore.engine.Engine;
 import io.metastore.engine.SnapshotFileFormat;
@@ -50,6 +51,7 @@ final class NodeProducer {
     NodeSettings settings(NodeConfig config, MemberCertificates certificates) {
         boolean forceNewCluster = forcedNewCluster(config).isDue();
         var identity = MemberIdentity.of(config, certificates.peers());
+        new LogPlace(config.member().dataDirectory()).remember(config.member().walDirectory());
         NodeSettingsMapping.quotaReduction(config).ifPresent(LOG::info);
         return NodeSettingsMapping.from(config, identity, forceNewCluster);
     }

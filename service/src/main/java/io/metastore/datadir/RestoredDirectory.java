@@ -43,12 +43,6 @@ public final class RestoredDirectory {
     /** Exists while the directory is incomplete. */
     static final String WORK = "work";
 
-    /**
-     * A file in {@code member} that names the directory of the log. Without it, a member that is
-     * started without that directory would find no data and begin with an empty state.
-     */
-    static final String LOG_ELSEWHERE = "wal-dir";
-
     /** The database has each large value once. The cluster still begins at level 0. */
     private static final Level CHECKPOINT_LEVEL = Level.LARGE_STORES;
 
@@ -145,7 +139,7 @@ public final class RestoredDirectory {
         Path member = directory.resolve(MEMBER);
         Path fresh = directory.resolve(MEMBER + FRESH);
         Path staged = wal.resolve("log" + FRESH);
-        List<Path> created = new ArrayList<>(List.of(fresh, staged, member.resolve(LOG_ELSEWHERE)));
+        List<Path> created = new ArrayList<>(List.of(fresh, staged, member.resolve(LogPlace.NAME)));
         try {
             for (Path needed : List.of(directory, member, wal)) {
                 if (!Files.exists(needed)) {
@@ -153,8 +147,7 @@ public final class RestoredDirectory {
                     DurableFiles.sync(absolute(needed).getParent());
                 }
             }
-            DurableFiles.replace(
-                    member.resolve(LOG_ELSEWHERE), (wal + "\n").getBytes(StandardCharsets.UTF_8));
+            new LogPlace(directory).write(wal, null);
             RestoredState restored = content.write(fresh, staged);
             DirectoryTree.delete(fresh);
             // The cluster file makes it the data of a member, so it comes last.

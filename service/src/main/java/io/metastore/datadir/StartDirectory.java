@@ -22,7 +22,7 @@ public final class StartDirectory {
             Set.of("lost+found", "System Volume Information", "fixtures");
 
     private static final Set<String> OF_MEMBERS =
-            Set.of("log", "snapshot", "state", "vote", RestoredDirectory.LOG_ELSEWHERE);
+            Set.of("log", "snapshot", "state", "vote", LogPlace.NAME);
     private static final Set<String> BESIDE_DATA = Set.of(ClusterFile.NAME, "lock", "peers");
     private static final int LEVELS_SEARCHED = 3;
     private static final int NAMES_SHOWN_MAX = 5;
@@ -54,6 +54,7 @@ public final class StartDirectory {
      */
     public List<String> check(Conversion conversion, Set<Path> written) {
         if (new ClusterFile(wal).read().isPresent()) {
+            new LogPlace(data).check(wal);
             return EtcdFiles.in(data).exist()
                     ? List.of(
                             data
@@ -61,11 +62,11 @@ public final class StartDirectory {
                                     + " are not used")
                     : List.of();
         }
-        refuseOtherWal();
+        refuseHalfRestored();
+        new LogPlace(data).check(wal);
         if (EtcdFiles.in(data).exist() || EtcdFiles.holdsSegments(wal)) {
             throw new DataDirectoryException(conversion.advice(data, wal));
         }
-        refuseHalfRestored();
         refuseWithoutOwner();
         refuseWrongLevel();
         List<String> unknown = unknown(written);
@@ -92,15 +93,6 @@ public final class StartDirectory {
                         "a restore to %s was interrupted and left %s. Remove that and restore again."
                                 .formatted(data, left));
             }
-        }
-    }
-
-    private void refuseOtherWal() {
-        Path member = data.resolve(MEMBER);
-        if (!wal.equals(member) && new ClusterFile(member).read().isPresent()) {
-            throw new DataDirectoryException(
-                    "the log of this member is in %s, not in %s. Start without --wal-dir."
-                            .formatted(data, wal));
         }
     }
 
@@ -196,6 +188,7 @@ public final class StartDirectory {
     private static boolean isMember(Path directory) {
         List<String> names = DirectoryNames.of(directory);
         return (names.contains(ClusterFile.NAME) && !own(directory).isEmpty())
+                || (directory.endsWith(MEMBER) && names.contains(LogPlace.NAME))
                 || Files.exists(directory.resolve("snap").resolve("db"))
                 || EtcdFiles.holdsSegments(directory.resolve("wal"));
     }

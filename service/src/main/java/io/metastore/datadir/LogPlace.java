@@ -1,0 +1,186 @@
+package io.metastore.datadir;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.metastore.command.DataOwner;
+import io.metastore.disk.DurableFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where the log of a data directory is. With {@code --wal-dir}, the file {@code member/wal-dir}
+ * says so. Without that file, a member that is started without its log would find no data and begin
+ * with an empty state.
+ *
+ * <p>Its first line is the path, relative to {@code member} if it is inside the data directory. A
+ * start adds a line with the IDs of the cluster and of the member.
+ */
+public final class LogPlace {
+    static final String NAME = "wal-dir";
+
+    private static final List<String> LOG_FILES =
+            List.of(ClusterFile.NAME, "vote", "peers", "log", "snapshot");
+    private static final String MOVED = String.join(", ", LOG_FILES);
+    private static final Pattern CONTENT =
+            Pattern.compile("(?s)([^\\x00]+?)(?:\\R(\\p{XDigit}{16}) (\\p{XDigit}{16}))?\\R?");
+
+    /** The IDs are null until the first start of a restored member. */
+    private record Note(Path wal, @Nullable String clusterId, @Nullable String memberId) {}
+
+    private final Path data;
+    private final Path member;
+    private final Path file;
+
+    /**
+     * @param data the directory of {@code --data-dir}
+     */
+    public LogPlace(Path data) {
+        this.data = data.toAbsolutePath().normalize();
+        this.member = this.data.resolve("member");
+        this.file = member.resolve(NAME);
+    }
+
+    /** The directory of the log, unless that is {@code member}. */
+    Optional<Path> elsewhere() {
+        return read().map(Note::wal).filter(wal -> holdsLog(wal) || !holdsLog(member));
+    }
+
+    /**
+     * Notes durably where the log is. Call it when the cluster file exists there, and before the
+     * member acknowledges anything.
+     */
+    public void remember(Path wal) {
+        Path place = wal.toAbsolutePath().normalize();
+        try {
+            if (!isSame(place, member)) {
+                PrivateDirectories.create(member);
+                write(place, new ClusterFile(place).read().orElseThrow());
+            } else if (Files.deleteIfExists(file)) {
+                DurableFiles.sync(member);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + file, e);
+        }
+    }
+
+    /**
+     * @param wal absolute
+     */
+    void write(Path wal, @Nullable DataOwner owner) throws IOException {
+        Path path = wal.startsWith(data) ? member.relativize(wal) : wal;
+        String ids = owner == null ? "" : clusterId(owner) + " " + memberId(owner) + "\n";
+        DurableFiles.replace(file, (path + "\n" + ids).getBytes(UTF_8));
+    }
+
+    /**
+     * Throws unless the log that a member is to start with is the one of this data directory. It
+     * may have been moved there.
+     *
+     * @param wal absolute
+     */
+    void check(Path wal) {
+        Optional<DataOwner> found = new ClusterFile(wal).read();
+        Note note = read().orElse(new Note(member, null, null));
+        boolean stayed = isSame(note.wal(), wal);
+        if (!stayed && holdsLog(note.wal())) {
+            throw new DataDirectoryException(otherPlace(note.wal(), wal, found.isPresent()));
+        }
+        if (found.isEmpty() && Files.exists(file)) {
+            throw new DataDirectoryException(
+                    ("the log of this member is missing: %s has none, and the last --wal-dir was %s."
+                                    + " Mount its disk, or name the directory that it was moved to"
+                                    + " with --wal-dir. If it is lost, empty %s too; then remove the"
+                                    + " member from its cluster and add it again, or restore a backup.")
+                            .formatted(wal, note.wal(), data));
+        }
+        if (found.isPresent() && !isOf(note, found.get(), stayed)) {
+            throw new DataDirectoryException(
+                    ("%s has the log of member %s of cluster %s, but %s belongs to member %s of"
+                                    + " cluster %s, whose --wal-dir was %s. Use that log, or an"
+                                    + " empty --data-dir with this one.")
+                            .formatted(
+                                    wal,
+                                    memberId(found.get()),
+                                    clusterId(found.get()),
+                                    data,
+                                    note.memberId(),
+                                    note.clusterId(),
+                                    note.wal()));
+        }
+    }
+
+    /** A repair gives the log a new member, in the same place. */
+    private static boolean isOf(Note note, DataOwner owner, boolean stayed) {
+        return note.clusterId() == null
+                || (clusterId(owner).equals(note.clusterId())
+                        && (stayed || memberId(owner).equals(note.memberId())));
+    }
+
+    private String otherPlace(Path known, Path wal, boolean both) {
+        String start =
+                known.equals(member)
+                        ? "Start without --wal-dir."
+                        : "Start with --wal-dir " + ShellWord.quote(known.toString()) + ".";
+        if (!both) {
+            return "the log of this member is in %s, not in %s. %s To change the place, move these from there first: %s."
+                    .formatted(known, wal, start, MOVED);
+        }
+        return "the log of this member is in %s, but %s has one too. %s To use the other one, %s"
+                .formatted(
+                        known,
+                        wal,
+                        start,
+                        known.equals(member)
+                                ? "take these out of %s: %s.".formatted(member, MOVED)
+                                : "rename %s, or delete %s if this is a copy of a data directory."
+                                        .formatted(known, file));
+    }
+
+    private static boolean holdsLog(Path directory) {
+        return Files.exists(directory.resolve(ClusterFile.NAME))
+                || Files.exists(directory.resolve("vote"));
+    }
+
+    private static boolean isSame(Path one, Path other) {
+        try {
+            return Files.isSameFile(one, other);
+        } catch (IOException e) {
+            // One of them does not exist.
+            return false;
+        }
+    }
+
+    private Optional<Note> read() {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            Matcher text = CONTENT.matcher(Files.readString(file, UTF_8));
+            if (!text.matches()) {
+                throw new IOException("it names no directory");
+            }
+            Path wal = member.resolve(text.group(1)).normalize();
+            return Optional.of(new Note(wal, text.group(2), text.group(3)));
+        } catch (IOException e) {
+            throw new DataDirectoryException(
+                    "cannot read %s: %s. Delete it, and start with the right --wal-dir."
+                            .formatted(file, e),
+                    e);
+        }
+    }
+
+    private static String clusterId(DataOwner owner) {
+        return "%016x".formatted(owner.getCluster().getClusterId());
+    }
+
+    private static String memberId(DataOwner owner) {
+        return "%016x".formatted(owner.getMemberId());
+    }
+}
