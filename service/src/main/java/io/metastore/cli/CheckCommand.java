@@ -50,7 +50,8 @@ final class CheckCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "DATA_DIR",
-            description = "The server's --data-dir, or its --wal-dir if it has one.")
+            description =
+                    "The server's --data-dir. A --wal-dir is found from there, or can be checked alone.")
     private Path directory = Path.of("");
 
     @Option(

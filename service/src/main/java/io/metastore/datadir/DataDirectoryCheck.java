@@ -7,6 +7,7 @@ import io.metastore.engine.CorruptSnapshotException;
 import io.metastore.engine.Engine;
 import io.metastore.engine.EngineException;
 import io.metastore.engine.SnapshotSource;
+import io.metastore.engine.View;
 import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.engine.rocksdb.RocksDbInspection;
 import io.metastore.raft.CorruptLogException;
@@ -33,6 +34,7 @@ public final class DataDirectoryCheck {
     private static final long STATE_MEMORY_BYTES = 64 * 1024 * 1024;
 
     private final Path member;
+    private final Path state;
     private final Path temporary;
     private final CheckProgress progress;
     private final DirectoryInspection raft;
@@ -40,14 +42,22 @@ public final class DataDirectoryCheck {
     private @Nullable DataOwner owner;
     private long snapshotIndex;
 
+    /** -1 if the vote is damaged. */
+    private long term = -1;
+
     /**
      * Prepares a check, which can run once.
      *
-     * @param directory the data directory, or the directory of {@code --wal-dir}
+     * @param directory the data directory, or the directory of {@code --wal-dir}, which does not
+     *     lead to a state in RocksDB
      * @param temporary the parent for a temporary directory
+     * @throws DataDirectoryException if the directory of {@code --wal-dir} has no log
      */
     public DataDirectoryCheck(Path directory, Path temporary, CheckProgress progress) {
-        this.member = memberDirectory(directory);
+        Optional<Path> wal = new LogPlace(directory).elsewhere();
+        wal.ifPresent(new LogPlace(directory)::check);
+        this.member = wal.orElse(memberDirectory(directory));
+        this.state = memberDirectory(directory).resolve("state");
         this.temporary = temporary;
         this.progress = progress;
         this.raft = new DirectoryInspection(member);
@@ -58,7 +68,8 @@ public final class DataDirectoryCheck {
         Path member = memberDirectory(directory);
         return Files.exists(member.resolve("vote"))
                 || Files.exists(member.resolve("cluster"))
-                || Files.exists(member.resolve("log"));
+                || Files.exists(member.resolve("log"))
+                || Files.exists(member.resolve(LogPlace.NAME));
     }
 
     private static Path memberDirectory(Path directory) {
@@ -75,19 +86,41 @@ public final class DataDirectoryCheck {
     public CheckReport run() throws IOException {
         try (DirectoryLock lock = DirectoryLock.share(member)) {
             checkCluster();
-            checkVote();
-            Path state = member.resolve("state");
-            boolean durable = Files.exists(state);
-            checkSnapshot(!durable);
-            LogRange log = checkLog();
-            if (durable) {
-                checkDurableState(state, Math.max(log.last(), snapshotIndex));
+            if (!isBeingMovedAside()) {
+                checkVote();
+                checkLogAndState();
             }
             return new CheckReport(parts);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         } catch (DirectoryInUseException e) {
             throw new DataDirectoryException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** The next start finishes a repair, whichever files are left. */
+    private boolean isBeingMovedAside() {
+        if (owner == null || !owner.hasSuccession()) {
+            return false;
+        }
+        Path kept = member.resolve(DirectorySuccession.keptIn(owner.getSuccession()));
+        if (!Files.exists(kept)) {
+            return false;
+        }
+        var findings = new Findings("repair", kept);
+        findings.facts("the next start moves the remaining files here; they are not checked");
+        parts.add(findings.part());
+        return true;
+    }
+
+    private void checkLogAndState() throws IOException {
+        SnapshotPosition snapshot = checkSnapshot();
+        int afterSnapshot = parts.size();
+        long lastIndex = Math.max(checkLog().last(), snapshotIndex);
+        if (RocksDbInspection.isIn(state)) {
+            checkDurableState(lastIndex);
+        } else if (snapshot != null) {
+            parts.add(afterSnapshot, checkContents(snapshot.state(), lastIndex));
         }
     }
 
@@ -114,28 +147,25 @@ public final class DataDirectoryCheck {
     private void checkVote() {
         var findings = new Findings("vote", raft.voteFile());
         try {
-            findings.facts("term " + raft.term());
+            term = raft.term();
+            findings.facts("term " + term);
         } catch (CorruptLogException e) {
             findings.problem(String.valueOf(e.getMessage()));
         }
         parts.add(findings.part());
     }
 
-    /**
-     * @param contents whether the snapshot is the only copy of the state
-     */
-    private void checkSnapshot(boolean contents) throws IOException {
+    /** Returns the newest snapshot if it is intact. */
+    private @Nullable SnapshotPosition checkSnapshot() {
         Optional<Path> newest = raft.newestSnapshot();
         if (newest.isEmpty()) {
-            return;
+            return null;
         }
         var findings = new Findings("snapshot", newest.get());
         SnapshotPosition place = position(newest.get(), findings);
         boolean good = place != null && isIntact(place, findings);
         parts.add(findings.part());
-        if (good && contents) {
-            checkContents(place.state());
-        }
+        return good ? place : null;
     }
 
     private @Nullable SnapshotPosition position(Path directory, Findings findings) {
@@ -155,11 +185,6 @@ public final class DataDirectoryCheck {
             SnapshotSource snapshot = MemberFiles.SNAPSHOTS.open(place.state());
             snapshot.forEach((keyspace, key, value) -> progress.at("snapshot read:", ++rows[0], 0));
             findings.facts("index %d, %d rows".formatted(place.index(), rows[0]));
-            if (snapshot.appliedIndex() > place.index()) {
-                findings.problem(
-                        "its state holds entry %d, but it is said to end at %d"
-                                .formatted(snapshot.appliedIndex(), place.index()));
-            }
             return true;
         } catch (CorruptSnapshotException | EngineException | UncheckedIOException e) {
             findings.problem(String.valueOf(e.getMessage()));
@@ -167,15 +192,31 @@ public final class DataDirectoryCheck {
         }
     }
 
-    private void checkContents(Path state) throws IOException {
+    private Part checkContents(Path snapshot, long lastIndex) throws IOException {
         Path work = Files.createTempDirectory(temporary, "metastore-check-");
         try (Engine engine = RocksDbEngine.open(work, STATE_MEMORY_BYTES, MemberFiles.METADATA)) {
-            engine.restore(MemberFiles.SNAPSHOTS.open(state));
-            var findings = new Findings("state", state);
-            new StateCheck(engine, findings, progress).run(owner);
-            parts.add(findings.part());
+            engine.restore(MemberFiles.SNAPSHOTS.open(snapshot));
+            var findings = new Findings("state", snapshot);
+            checkState(engine, engine.appliedIndex(), lastIndex, findings);
+            return findings.part();
         } finally {
             DirectoryTree.delete(work);
+        }
+    }
+
+    /**
+     * A state may be ahead of its snapshot's position, because RocksDB's checkpoint is made later.
+     * It may be ahead of the log, because a member applies what the other voters have committed
+     * while its own write is still on the way to the disk.
+     */
+    private void checkState(View view, long appliedIndex, long lastIndex, Findings findings) {
+        var check = new StateCheck(view, findings, progress);
+        check.run(owner);
+        if (appliedIndex > lastIndex
+                && (term == 0 || (owner != null && check.isOnlyVoter(owner)))) {
+            findings.problem(
+                    "it has applied entry %d, but the log ends at %d"
+                            .formatted(appliedIndex, lastIndex));
         }
     }
 
@@ -183,7 +224,9 @@ public final class DataDirectoryCheck {
         var findings = new Findings("log", raft.log());
         LogRange range = new LogRange(0, 0);
         try {
-            range = raft.readLog(snapshotIndex, read -> progress.at("log read:", read, 0));
+            if (term < 0 || raft.hasLog(term)) {
+                range = raft.readLog(snapshotIndex, read -> progress.at("log read:", read, 0));
+            }
             findings.facts(
                     range.entries() == 0
                             ? "no entries"
@@ -198,16 +241,11 @@ public final class DataDirectoryCheck {
         return range;
     }
 
-    private void checkDurableState(Path state, long lastIndex) {
+    private void checkDurableState(long lastIndex) {
         var findings = new Findings("state", state);
         try (RocksDbInspection open = RocksDbInspection.open(state, STATE_MEMORY_BYTES)) {
             open.verifyChecksums();
-            new StateCheck(open, findings, progress).run(owner);
-            if (open.appliedIndex() > lastIndex) {
-                findings.problem(
-                        "it has applied entry %d, but the log ends at %d"
-                                .formatted(open.appliedIndex(), lastIndex));
-            }
+            checkState(open, open.appliedIndex(), lastIndex, findings);
             open.verifyMetadata(MemberFiles.METADATA);
         } catch (EngineException e) {
             findings.problem(String.valueOf(e.getMessage()));

@@ -87,7 +87,7 @@ public final class DirectorySuccession {
 
     private LogLine handOver(DataOwner old) throws IOException {
         Succession succession = old.getSuccession();
-        String name = "corrupt-" + TIME.format(Instant.ofEpochSecond(succession.getUnixSeconds()));
+        String name = keptIn(succession);
         Path kept = PrivateFiles.createDirectory(wal.resolve(name));
         DurableFiles.sync(wal);
         new ClusterFile(kept).write(old.toBuilder().clearSuccession().build());
@@ -107,6 +107,11 @@ public final class DirectorySuccession {
                                         old.getMemberId(),
                                         kept))
                 .fact("directory", kept.toString());
+    }
+
+    /** The name of the directory that the files of the old member are moved to. */
+    static String keptIn(Succession succession) {
+        return "corrupt-" + TIME.format(Instant.ofEpochSecond(succession.getUnixSeconds()));
     }
 
     private void moveAside(Path directory, String moved, String kept) throws IOException {

@@ -67,11 +67,23 @@ final class StateCheck implements HistoryCheck.CheckListener {
                                     Long.toHexString(cluster),
                                     Long.toHexString(owner.getCluster().getClusterId())));
         }
-        if (members.stream().noneMatch(member -> member.getID() == owner.getMemberId())) {
+        // A member that has joined also applies the entries from before it was added.
+        if (!owner.getJoined()
+                && !MemberStore.isRemoved(view, owner.getMemberId())
+                && members.stream().noneMatch(member -> member.getID() == owner.getMemberId())) {
             findings.problem(
                     "member %s, whose directory this is, is not among the members"
                             .formatted(Long.toHexString(owner.getMemberId())));
         }
+    }
+
+    /** Whether no entry can be committed without the disk of this member. */
+    boolean isOnlyVoter(DataOwner owner) {
+        return MemberStore.members(view).stream()
+                .filter(member -> !member.getIsLearner())
+                .map(Member::getID)
+                .toList()
+                .equals(List.of(owner.getMemberId()));
     }
 
     private long leaseOf(byte[] key) {

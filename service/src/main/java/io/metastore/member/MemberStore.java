@@ -78,6 +78,11 @@ public final class MemberStore {
         return MemberRows.all(view);
     }
 
+    /** Whether a member has been removed from the cluster in a state. */
+    public static boolean isRemoved(View view, long id) {
+        return MemberRows.isRemoved(view, id);
+    }
+
     /** Returns the members, and whether the member {@code id} was removed, from the same state. */
     public MemberView view(long id) {
         try (Snapshot snapshot = engine.snapshot()) {

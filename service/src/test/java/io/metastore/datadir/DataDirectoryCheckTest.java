@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.admin.StandbyState;
+import io.metastore.command.Succession;
 import io.metastore.datadir.CheckReport.Part;
+import io.metastore.disk.DirectoryTree;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.SnapshotFile;
@@ -15,22 +17,27 @@ import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.lease.LeaseStore;
 import io.metastore.member.Identity;
 import io.metastore.member.MemberStore;
+import io.metastore.member.StoredMembers;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.WriteTxn;
 import io.metastore.mvcc.row.MetaRows;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.RestoredLog;
+import io.metastore.raft.jraft.storage.DataDirectory;
 import io.metastore.standby.StandbyStore;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.zip.CRC32;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -153,6 +160,137 @@ class DataDirectoryCheckTest {
         damage(batch -> batch.applied(500, 1));
         assertThat(problems("state"))
                 .containsExactly("it has applied entry 500, but the log ends at 1");
+    }
+
+    @Test
+    void a_state_may_be_ahead_of_its_log_if_other_voters_could_commit() throws IOException {
+        damage(
+                batch -> {
+                    StoredMembers.add(batch, 77, true);
+                    batch.applied(500, 1);
+                });
+        assertThat(problems("state")).hasSize(1);
+
+        damage(batch -> StoredMembers.add(batch, 78, false));
+        assertThat(problems("state")).isEmpty();
+    }
+
+    @Test
+    void a_snapshot_may_be_ahead_of_its_position() throws IOException {
+        damage(batch -> batch.applied(5, 1));
+        takeCheckpoint();
+        DirectoryTree.delete(member.resolve("state"));
+        assertThat(problems("snapshot")).isEmpty();
+        assertThat(problems("state"))
+                .containsExactly("it has applied entry 5, but the log ends at 1");
+
+        damage(
+                batch -> {
+                    new MemberStore(new MemoryEngine())
+                            .bootstrap(batch, identity.owner().getCluster());
+                    StoredMembers.add(batch, 78, false);
+                    batch.applied(5, 1);
+                });
+        takeCheckpoint();
+        assertGood();
+    }
+
+    private void takeCheckpoint() throws IOException {
+        Path state = member.resolve("snapshot/snapshot_1/state");
+        DirectoryTree.delete(state);
+        try (var engine = (RocksDbEngine) open()) {
+            engine.snapshots().begin(Files.createDirectory(state)).run();
+        }
+    }
+
+    private void assertGood() throws IOException {
+        CheckReport report = check();
+        assertThat(report.isGood()).as(report.toString()).isTrue();
+    }
+
+    @Test
+    void a_first_start_may_end_at_any_step() throws IOException {
+        DirectoryTree.delete(member);
+        new ClusterFile(member).write(identity.owner());
+        assertGood();
+        Files.createDirectories(member.resolve("state/building"));
+        assertGood();
+        open().close();
+        assertGood();
+        new DataDirectory(member).open();
+        assertGood();
+        Files.write(member.resolve("log/MANIFEST-000001"), new byte[0]);
+        assertGood();
+    }
+
+    @Test
+    void a_state_that_has_lost_its_log_and_vote_is_no_first_start() throws IOException {
+        for (String name : List.of("vote", "log", "snapshot")) {
+            DirectoryTree.delete(member.resolve(name));
+        }
+        assertThat(problems("state"))
+                .containsExactly("it has applied entry 1, but the log ends at 0");
+    }
+
+    @Test
+    void the_snapshot_is_the_state_until_rocksdb_has_created_one() throws IOException {
+        DirectoryTree.delete(member.resolve("state"));
+        Files.createDirectories(member.resolve("state/building"));
+
+        assertGood();
+        assertThat(check().parts()).extracting(Part::name).contains("state");
+    }
+
+    @Test
+    void a_member_need_not_be_listed_before_it_has_joined_or_after_its_removal()
+            throws IOException {
+        var other = identity.owner().toBuilder().setMemberId(99);
+        new ClusterFile(member).write(other.build());
+        assertThat(problems("state")).singleElement().asString().contains("not among the members");
+
+        new ClusterFile(member).write(other.clone().setJoined(true).build());
+        assertGood();
+
+        new ClusterFile(member).write(other.build());
+        damage(batch -> StoredMembers.remove(batch, 99));
+        assertGood();
+    }
+
+    @Test
+    void a_repair_may_end_at_any_step() throws IOException {
+        List<Boolean> good = new ArrayList<>();
+        Runnable crash =
+                () -> {
+                    try {
+                        Path copy = temporary.resolve("step" + good.size());
+                        FileUtils.copyDirectory(directory.toFile(), copy.toFile());
+                        var check = new DataDirectoryCheck(copy, temporary, (what, at, of) -> {});
+                        good.add(check.run().isGood());
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                };
+        var succession = new DirectorySuccession(directory, member, crash);
+        var next = identity.owner().toBuilder().setMemberId(99).setJoined(true);
+        succession.begin(Succession.newBuilder().setOwner(next).build());
+
+        assertThat(succession.finish()).isPresent();
+
+        assertThat(good).hasSizeGreaterThan(4).containsOnly(true);
+    }
+
+    @Test
+    void the_data_directory_leads_to_a_log_elsewhere_and_both_are_checked() throws IOException {
+        Path wal = Files.createDirectory(directory.resolve("wal"));
+        for (String name : List.of("cluster", "vote", "log", "snapshot")) {
+            Files.move(member.resolve(name), wal.resolve(name));
+        }
+        Files.writeString(member.resolve("wal-dir"), wal + "\n");
+        assertThat(DataDirectoryCheck.isDataDirectory(directory)).isTrue();
+        assertGood();
+
+        damage(batch -> batch.delete(Keyspace.LATEST, "b".getBytes(UTF_8)));
+        assertThat(problems("state")).isNotEmpty();
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.metastore.engine.EngineException;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.RowMetadata;
 import io.metastore.engine.View;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,11 @@ public final class RocksDbInspection implements View, AutoCloseable {
         this.budget = budget;
         this.options = options;
         this.database = database;
+    }
+
+    /** Whether an engine has finished creating a state in this directory. */
+    public static boolean isIn(Path directory) {
+        return Files.isDirectory(directory) && new Generations(directory).present().isPresent();
     }
 
     /**

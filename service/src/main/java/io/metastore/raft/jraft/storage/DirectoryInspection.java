@@ -53,11 +53,14 @@ public final class DirectoryInspection {
     }
 
     /**
-     * The last term in which this member took part.
+     * The last term in which this member took part; 0 if its first start has ended before any.
      *
      * @throws CorruptLogException when the vote is missing or damaged
      */
     public long term() {
+        if (files.isBlank()) {
+            return 0;
+        }
         try {
             if (!Files.exists(files.voteFile())) {
                 throw new CorruptLogException("it is missing");
@@ -66,6 +69,11 @@ public final class DirectoryInspection {
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + files.voteFile(), e);
         }
+    }
+
+    /** Whether a member with this term must have a log. */
+    public boolean hasLog(long term) {
+        return files.hasLog(term);
     }
 
     /** The directory of the newest snapshot, which is the one a member would load. */
