@@ -13,6 +13,14 @@ public interface Engine extends View, AutoCloseable {
     Snapshot snapshot();
 
     /**
+     * A snapshot for an event loop. A step of a scan takes a bounded time, or throws {@link
+     * LongScanException}: an engine may have to pass any number of deleted rows to find the next.
+     */
+    default Snapshot briefSnapshot() {
+        return snapshot();
+    }
+
+    /**
      * Replaces the whole state in one step. Readers see the old state until the new one is
      * complete. Open snapshots do not change.
      *

@@ -1,9 +1,12 @@
 package io.metastore.grpc;
 
 import io.grpc.stub.ServerCallStreamObserver;
+import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.RangeStreamResponse;
 import io.metastore.node.kv.RangePieces;
+import io.metastore.node.runtime.Failures;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class RangeStreamCall {
     private final ServerCallStreamObserver<RangeStreamResponse> observer;
     private @Nullable RangePieces reader;
+    private boolean reading;
     private boolean ended;
 
     private RangeStreamCall(ServerCallStreamObserver<RangeStreamResponse> observer) {
@@ -29,10 +33,7 @@ final class RangeStreamCall {
 
     private void opened(@Nullable RangePieces opened, @Nullable Throwable failure) {
         if (opened == null) {
-            if (!ended) {
-                ended = true;
-                Calls.fail(observer, Objects.requireNonNull(failure));
-            }
+            fail(Objects.requireNonNull(failure));
             return;
         }
         reader = opened;
@@ -40,19 +41,38 @@ final class RangeStreamCall {
     }
 
     private void send() {
-        try {
-            while (!ended && reader != null && observer.isReady()) {
-                observer.onNext(
-                        RangeStreamResponse.newBuilder().setRangeResponse(reader.next()).build());
-                if (reader.isFinished()) {
-                    end();
-                    observer.onCompleted();
-                }
+        while (!ended && !reading && reader != null && observer.isReady()) {
+            RangePieces pieces = reader;
+            reading = true;
+            CompletableFuture<Void> sent =
+                    Failures.inStage(pieces::next)
+                            .thenAccept(piece -> send(piece, pieces.isFinished()))
+                            .exceptionally(this::fail)
+                            .toCompletableFuture();
+            if (!sent.isDone()) {
+                var unused = sent.thenRun(this::send);
+                return;
             }
-        } catch (RuntimeException e) {
-            end();
-            Calls.fail(observer, e);
         }
+    }
+
+    private void send(RangeResponse piece, boolean last) {
+        if (!ended) {
+            observer.onNext(RangeStreamResponse.newBuilder().setRangeResponse(piece).build());
+            if (last) {
+                end();
+                observer.onCompleted();
+            }
+        }
+        reading = false;
+    }
+
+    private @Nullable Void fail(Throwable failure) {
+        if (!ended) {
+            end();
+            Calls.fail(observer, failure);
+        }
+        return null;
     }
 
     private void end() {

@@ -36,7 +36,15 @@ public final class MvccStore {
 
     /** Opens a stable view of the committed state. The caller must close it. */
     public ReadTxn read() {
-        Snapshot snapshot = engine.snapshot();
+        return read(engine.snapshot());
+    }
+
+    /** The same for an event loop; see {@link Engine#briefSnapshot}. */
+    public ReadTxn readBriefly() {
+        return read(engine.briefSnapshot());
+    }
+
+    private static ReadTxn read(Snapshot snapshot) {
         try {
             return new ReadTxn(snapshot);
         } catch (RuntimeException e) {

@@ -72,7 +72,7 @@ public final class ReadTxn implements ReadView, AutoCloseable {
     }
 
     /**
-     * Whether {@code request} reads at most {@code rows} rows. Cheap, and never throws. For a past
+     * Whether {@code request} reads at most {@code rows} rows. Cheap in a brief view. For a past
      * revision it counts all versions of the keys, so it may overestimate but never underestimates.
      */
     public boolean isAtMost(RangeRequest request, long rows) {

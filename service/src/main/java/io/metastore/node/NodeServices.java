@@ -1,9 +1,9 @@
 package io.metastore.node;
 
-import io.metastore.lease.LeaseStore;
 import io.metastore.node.access.AuditTrail;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
+import io.metastore.node.access.LeaseLookup;
 import io.metastore.node.admission.Admission;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.Restorer;
@@ -138,7 +138,7 @@ public final class NodeServices {
                 new Caller.Rules(
                         node.gate,
                         stores.auth()::state,
-                        (lease, from) -> LeaseStore.attachedKey(stores.engine(), lease, from),
+                        LeaseLookup.of(stores.engine(), node.environment.executors().workers()),
                         node.replication.reads()::linearizable,
                         traffic);
         return new Callers(

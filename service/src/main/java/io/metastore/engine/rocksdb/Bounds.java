@@ -8,11 +8,22 @@ import org.jspecify.annotations.Nullable;
  * The bounds of a scan, {@code from <= key < to}. There is no upper bound if {@code to} is null.
  */
 final class Bounds {
+    static final long ANY_SKIPS = 0;
+
     private final byte[] from;
     private final byte @Nullable [] to;
     private final Direction direction;
+    private final long skipsMax;
 
     Bounds(byte[] from, byte @Nullable [] to, Direction direction) {
+        this(from, to, direction, ANY_SKIPS);
+    }
+
+    /**
+     * @param skipsMax the deleted and replaced rows that one step may pass
+     */
+    Bounds(byte[] from, byte @Nullable [] to, Direction direction, long skipsMax) {
+        this.skipsMax = skipsMax;
         this.from = from;
         this.to = to;
         this.direction = direction;
@@ -24,6 +35,10 @@ final class Bounds {
 
     byte @Nullable [] to() {
         return to;
+    }
+
+    long skipsMax() {
+        return skipsMax;
     }
 
     boolean forward() {

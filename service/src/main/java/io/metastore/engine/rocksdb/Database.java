@@ -48,6 +48,7 @@ final class Database {
     private final ReferenceCount uses;
     private final MemoryEngine meta = new MemoryEngine();
     private final LeaseCache leases = new LeaseCache();
+    private final HistoryRelease historyRelease = new HistoryRelease();
     private volatile Published published;
 
     /** As last calculated, by any thread. */
@@ -181,6 +182,10 @@ final class Database {
 
     LeaseCache leases() {
         return leases;
+    }
+
+    HistoryRelease historyRelease() {
+        return historyRelease;
     }
 
     RocksDB rocks() {

@@ -2,6 +2,7 @@ package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.LongScanException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
@@ -9,6 +10,7 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.Status;
 
 /**
  * Scans a column family between two bounds. RocksDB knows the bounds, so it does not search for
@@ -51,6 +53,9 @@ final class DatabaseCursor implements Cursor {
         this.options = new ReadOptions();
         // Compactions, hashes and backups read it once, and would displace what requests need.
         options.setFillCache(family.getID() != database.family(Keyspace.HISTORY).getID());
+        if (bounds.skipsMax() != Bounds.ANY_SKIPS) {
+            options.setMaxSkippableInternalKeys(bounds.skipsMax());
+        }
         if (snapshot != null) {
             options.setSnapshot(snapshot);
         }
@@ -111,6 +116,9 @@ final class DatabaseCursor implements Cursor {
         try {
             rows.status();
         } catch (RocksDBException e) {
+            if (e.getStatus() != null && e.getStatus().getCode() == Status.Code.Incomplete) {
+                throw new LongScanException();
+            }
             throw database.failed("read", e);
         }
         return false;

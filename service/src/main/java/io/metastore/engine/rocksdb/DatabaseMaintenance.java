@@ -41,9 +41,9 @@ final class DatabaseMaintenance {
     }
 
     /**
-     * Starts to merge the deletions in the files of HISTORY if that pays. Even a few of them are
-     * spread over all files, so a merge rewrites everything. It therefore waits until a fair part
-     * of the rows has been deleted, or a fair part of the bytes written, since the last one.
+     * Merges the deletions in the files of HISTORY if that pays. Even a few of them are spread over
+     * all files, so a merge rewrites everything. It therefore waits until a fair part of the rows
+     * has been deleted, or a fair part of the bytes written, since the last one.
      */
     static void releaseHistory(Database database) {
         ColumnFamilyHandle history = database.family(Keyspace.HISTORY);
@@ -62,21 +62,24 @@ final class DatabaseMaintenance {
         if (deletions > 0
                 && (deletions * UNUSED_FRACTION >= entries - deletions
                         || (bytes - mergedBytes) * UNUSED_FRACTION >= bytes)) {
-            try {
-                database.rocks().suggestCompactRange(history);
-            } catch (RocksDBException e) {
-                throw database.failed("compact", e);
-            }
+            // SuggestCompactRange would move files down by one level only, and never those of the
+            // last level that has any, even if that is level 0.
+            compact(database, List.of(history), BottommostLevelCompaction.kSkip);
         }
     }
 
     /** Rewrites all files without deleted rows. Does not block writes. */
     static void compact(Database database) {
+        compact(database, database.families(), BottommostLevelCompaction.kForceOptimized);
+    }
+
+    private static void compact(
+            Database database, List<ColumnFamilyHandle> families, BottommostLevelCompaction last) {
         try (CompactRangeOptions options =
                 new CompactRangeOptions()
-                        .setBottommostLevelCompaction(BottommostLevelCompaction.kForceOptimized)
+                        .setBottommostLevelCompaction(last)
                         .setExclusiveManualCompaction(false)) {
-            for (ColumnFamilyHandle family : database.families()) {
+            for (ColumnFamilyHandle family : families) {
                 database.rocks().compactRange(family, null, null, options);
             }
         } catch (RocksDBException e) {
@@ -102,6 +105,7 @@ final class DatabaseMaintenance {
     /** Cancels running compactions. */
     static void stop(Database database) {
         database.rocks().cancelAllBackgroundWork(false);
+        database.historyRelease().stop();
     }
 
     static boolean isMerging(Database database) {

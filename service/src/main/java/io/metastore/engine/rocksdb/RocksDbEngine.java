@@ -24,6 +24,9 @@ import org.rocksdb.WriteOptions;
  * readers use it, even if the engine is closed or restored.
  */
 public final class RocksDbEngine implements Engine {
+    /** The deleted and replaced rows that one step of a brief scan may pass. */
+    private static final long BRIEF_SKIPS_MAX = 128;
+
     private final RowMetadata metadata;
     private final Databases databases;
     private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
@@ -167,9 +170,18 @@ public final class RocksDbEngine implements Engine {
 
     @Override
     public Snapshot snapshot() {
+        return snapshot(Bounds.ANY_SKIPS);
+    }
+
+    @Override
+    public Snapshot briefSnapshot() {
+        return snapshot(BRIEF_SKIPS_MAX);
+    }
+
+    private Snapshot snapshot(long skipsMax) {
         Database database = enter();
         try {
-            return new RocksDbSnapshot(database);
+            return new RocksDbSnapshot(database, skipsMax);
         } catch (Throwable e) {
             database.leave();
             throw e;
@@ -212,7 +224,7 @@ public final class RocksDbEngine implements Engine {
         Database database = enter();
         try {
             databases.flush(database);
-            DatabaseMaintenance.releaseHistory(database);
+            database.historyRelease().request(database);
         } finally {
             database.leave();
         }

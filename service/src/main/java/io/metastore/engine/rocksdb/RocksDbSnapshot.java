@@ -16,6 +16,7 @@ final class RocksDbSnapshot implements Snapshot {
     private final Database database;
     private final org.rocksdb.Snapshot snapshot;
     private final ReadOptions options;
+    private final long skipsMax;
     private final ReferenceCount uses = new ReferenceCount(this::release);
 
     /** The published data of exactly this state, or null if another commit came in between. */
@@ -23,8 +24,10 @@ final class RocksDbSnapshot implements Snapshot {
 
     /**
      * @param database the database, which the caller has entered. The snapshot leaves it
+     * @param skipsMax for the {@link Bounds} of its scans
      */
-    RocksDbSnapshot(Database database) {
+    RocksDbSnapshot(Database database, long skipsMax) {
+        this.skipsMax = skipsMax;
         this.database = database;
         this.snapshot = database.rocks().getSnapshot();
         this.options = new ReadOptions().setSnapshot(snapshot);
@@ -61,7 +64,7 @@ final class RocksDbSnapshot implements Snapshot {
             uses.leave();
             return published.meta().scan(keyspace, from, to, direction);
         }
-        Cursor rows = open(database.family(keyspace), new Bounds(from, to, direction));
+        Cursor rows = open(database.family(keyspace), new Bounds(from, to, direction, skipsMax));
         return database.withValues(keyspace, options, rows);
     }
 
@@ -72,7 +75,7 @@ final class RocksDbSnapshot implements Snapshot {
     @Override
     public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
         enter();
-        Bounds bounds = new Bounds(from, to, Direction.FORWARD);
+        Bounds bounds = new Bounds(from, to, Direction.FORWARD, skipsMax);
         if (keyspace == Keyspace.LATEST && bounds.isEverything()) {
             try {
                 return Math.min(max, own().latestRows());

@@ -9,6 +9,7 @@ import io.metastore.auth.AuthState;
 import io.metastore.auth.LeaseKeys;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
+import io.metastore.engine.LongScanException;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.traffic.Activity;
 import io.metastore.node.traffic.Client;
@@ -46,7 +47,7 @@ public final class Caller implements Executor {
     public record Rules(
             MemberGate gate,
             Supplier<AuthState> users,
-            LeaseKeys leaseKeys,
+            LeaseLookup leases,
             Function<Executor, CompletionStage<Void>> upToDate,
             Traffic traffic) {
         /** Permits everything. */
@@ -61,7 +62,12 @@ public final class Caller implements Executor {
                 Supplier<AuthState> users,
                 LeaseKeys leaseKeys,
                 Function<Executor, CompletionStage<Void>> upToDate) {
-            this(MemberGate.OPEN, users, leaseKeys, upToDate, new Traffic());
+            this(
+                    MemberGate.OPEN,
+                    users,
+                    new LeaseLookup(leaseKeys, leaseKeys, Runnable::run),
+                    upToDate,
+                    new Traffic());
         }
     }
 
@@ -237,14 +243,42 @@ public final class Caller implements Executor {
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> operation) {
         admit(kind, request);
-        if (refusal(permission) == null) {
+        if (isPermittedAtOnce(permission)) {
             return operation.get();
         }
         // Another member may already have granted the permission.
         return rules.upToDate()
                 .apply(executor)
-                .thenRun(() -> check(rules.users().get(), permission))
+                .thenCompose(point -> checked(permission))
                 .thenCompose(permitted -> operation.get());
+    }
+
+    private boolean isPermittedAtOnce(Consumer<PermissionCheck> permission) {
+        try {
+            checkBriefly(permission);
+            return true;
+        } catch (EtcdException | LongScanException e) {
+            return false;
+        }
+    }
+
+    private CompletionStage<Void> checked(Consumer<PermissionCheck> permission) {
+        try {
+            checkBriefly(permission);
+            return CompletableFuture.completedFuture(null);
+        } catch (LongScanException e) {
+            return CompletableFuture.runAsync(
+                            () -> check(rules.users().get(), permission), rules.leases().workers())
+                    .whenCompleteAsync((permitted, refusal) -> {}, executor);
+        }
+    }
+
+    private void checkBriefly(Consumer<PermissionCheck> permission) {
+        AuthState users = rules.users().get();
+        if (users.isEnabled()) {
+            permission.accept(
+                    new PermissionCheck(users, principal.author(), rules.leases().brief()));
+        }
     }
 
     private <T> CompletionStage<T> read(
@@ -276,7 +310,7 @@ public final class Caller implements Executor {
     }
 
     private PermissionCheck permissions(AuthState users) {
-        return new PermissionCheck(users, principal.author(), rules.leaseKeys());
+        return new PermissionCheck(users, principal.author(), rules.leases().whole());
     }
 
     /**

@@ -4,6 +4,7 @@ import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.node.access.Caller;
 import io.metastore.node.traffic.Activity;
+import java.util.concurrent.CompletionStage;
 
 /** Counts each piece of a range as traffic of its client. */
 record CountedPieces(RangePieces pieces, RangeRequest request, Caller caller)
@@ -14,8 +15,11 @@ record CountedPieces(RangePieces pieces, RangeRequest request, Caller caller)
     }
 
     @Override
-    public RangeResponse next() {
-        RangeResponse piece = pieces.next();
+    public CompletionStage<RangeResponse> next() {
+        return pieces.next().thenApply(this::counted);
+    }
+
+    private RangeResponse counted(RangeResponse piece) {
         if (caller.isMeasured()) {
             caller.count(Activity.ofResponse(request, piece));
         }

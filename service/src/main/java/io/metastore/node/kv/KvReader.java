@@ -6,6 +6,7 @@ import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.apply.TxnReads;
+import io.metastore.engine.LongScanException;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.PageCounts;
@@ -18,11 +19,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads keys from the applied state; the caller has waited for a read point if it needs one. Small
- * ranges are read on the caller's thread, large ones by a worker. Any thread.
+ * ranges are read on the caller's thread. A worker reads large ones, those among many deleted rows,
+ * and streams. Any thread.
  */
 public final class KvReader {
     /** Rows that a range may touch on the caller's thread. */
@@ -54,7 +55,7 @@ public final class KvReader {
     CompletionStage<RangeResponse> range(RangeRequest request, Executor executor) {
         stats.ranged();
         long expectedBytes = 0;
-        try (ReadTxn txn = store.read()) {
+        try (ReadTxn txn = store.readBriefly()) {
             if (txn.isAtMost(request, ROWS_ON_CALLER_MAX)) {
                 // Without memory for large values, reading them would only delay other clients.
                 expectedBytes =
@@ -68,6 +69,8 @@ public final class KvReader {
                     return CompletableFuture.completedFuture(response);
                 }
             }
+        } catch (LongScanException e) {
+            // The worker has the time.
         }
         // Opens a view of its own: one passed along would stay open if the task were dropped.
         return answers.buildLarge(room -> read(request, room), expectedBytes, executor);
@@ -99,14 +102,15 @@ public final class KvReader {
 
     /** Opens a range that is to be read in pieces, all at the present revision. */
     CompletionStage<RangeReader> open(RangeRequest request, int pieceBytes, Executor executor) {
+        Supplier<RangeReader> opening = () -> reader(request, pieceBytes, executor);
         return RangeChunks.countsFirst(request)
-                ? answers.buildLarge(room -> guard.read(() -> open(request, pieceBytes)), executor)
-                : CompletableFuture.completedFuture(open(request, pieceBytes));
+                ? answers.buildLarge(room -> guard.read(opening), executor)
+                : CompletableFuture.completedFuture(opening.get());
     }
 
-    private RangeReader open(RangeRequest request, int pieceBytes) {
+    private RangeReader reader(RangeRequest request, int pieceBytes, Executor executor) {
         try (ReadTxn txn = store.read()) {
-            return new RangeReader(this, txn, request, pieceBytes);
+            return new RangeReader(this, txn, request, pieceBytes, executor);
         }
     }
 
@@ -114,10 +118,14 @@ public final class KvReader {
         return headers.apply(revision);
     }
 
-    /** The next keys of an open range; null while there is no memory for them. */
-    @Nullable RangeResponse next(RangeChunks range, long keysMax) {
-        try (ReadTxn txn = store.read()) {
-            return answers.build(room -> guard.read(() -> range.next(txn, keysMax, room)));
-        }
+    /** Reads the next keys of an open range. */
+    CompletionStage<RangeResponse> next(RangeChunks range, long keysMax, Executor executor) {
+        return answers.buildLarge(
+                room -> {
+                    try (ReadTxn txn = store.read()) {
+                        return guard.read(() -> range.next(txn, keysMax, room));
+                    }
+                },
+                executor);
     }
 }

@@ -1,6 +1,7 @@
 package io.metastore.node.kv;
 
 import io.metastore.api.etcdserverpb.RangeResponse;
+import java.util.concurrent.CompletionStage;
 
 /** A range that is read in pieces. Not thread-safe. */
 public interface RangePieces {
@@ -8,9 +9,9 @@ public interface RangePieces {
     boolean isFinished();
 
     /**
-     * The next piece. Only the last one has a header, the count, and whether there are more keys.
-     *
-     * @throws io.metastore.api.EtcdException when the revision of the range has been compacted
+     * Reads the next piece, after the previous one has arrived. Only the last one has a header, the
+     * count, and whether there are more keys. Fails if the revision has been compacted. Completes
+     * at once or on the caller's executor.
      */
-    RangeResponse next();
+    CompletionStage<RangeResponse> next();
 }

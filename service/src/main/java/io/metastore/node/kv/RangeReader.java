@@ -1,10 +1,11 @@
 package io.metastore.node.kv;
 
-import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.mvcc.RangeChunks;
 import io.metastore.mvcc.ReadTxn;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /**
  * Reads a range in pieces, all at one revision. The number of keys doubles or halves with the size
@@ -21,13 +22,16 @@ final class RangeReader implements RangePieces {
     private final RangeChunks range;
     private final long revision;
     private final int pieceBytes;
+    private final Executor executor;
     private long keys;
 
     /**
      * @param txn gives the revision that all pieces are read at
      * @param pieceBytes the wanted size of a piece
      */
-    RangeReader(KvReader reader, ReadTxn txn, RangeRequest request, int pieceBytes) {
+    RangeReader(
+            KvReader reader, ReadTxn txn, RangeRequest request, int pieceBytes, Executor executor) {
+        this.executor = executor;
         this.reader = reader;
         this.range = txn.chunks(request);
         this.revision = txn.revision();
@@ -41,11 +45,11 @@ final class RangeReader implements RangePieces {
     }
 
     @Override
-    public RangeResponse next() {
-        RangeResponse piece = reader.next(range, keys);
-        if (piece == null) {
-            throw EtcdError.TOO_MANY_REQUESTS.exception();
-        }
+    public CompletionStage<RangeResponse> next() {
+        return reader.next(range, keys, executor).thenApply(this::arrived);
+    }
+
+    private RangeResponse arrived(RangeResponse piece) {
         int size = piece.getSerializedSize();
         if (size < pieceBytes / 2) {
             keys = Math.min(KEYS_MAX, keys * 2);

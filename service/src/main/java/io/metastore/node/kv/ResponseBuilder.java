@@ -97,8 +97,16 @@ public final class ResponseBuilder {
 
     private <T> CompletionStage<Built<T>> attempt(
             Function<AnswerRoom, T> answer, ResponseRoom room) {
-        return CompletableFuture.supplyAsync(() -> new Built<>(answer.apply(room), room), workers)
-                .handle(
+        CompletableFuture<Built<T>> building;
+        try {
+            building =
+                    CompletableFuture.supplyAsync(
+                            () -> new Built<>(answer.apply(room), room), workers);
+        } catch (RuntimeException rejected) {
+            room.close();
+            return CompletableFuture.failedFuture(rejected);
+        }
+        return building.handle(
                         (built, failure) -> {
                             if (failure == null) {
                                 return CompletableFuture.completedFuture(built);

@@ -3,6 +3,8 @@ package io.metastore.node.kv;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeRequest.SortTarget;
 import io.metastore.api.etcdserverpb.RangeResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * A range that is not sorted by key. The order is known only when all keys have been read, so the
@@ -29,7 +31,11 @@ final class SortedPieces implements RangePieces {
     }
 
     @Override
-    public RangeResponse next() {
+    public CompletionStage<RangeResponse> next() {
+        return CompletableFuture.completedFuture(cut());
+    }
+
+    private RangeResponse cut() {
         RangeResponse.Builder piece = RangeResponse.newBuilder();
         long bytes = 0;
         while (sent < whole.getKvsCount() && bytes < pieceBytes) {

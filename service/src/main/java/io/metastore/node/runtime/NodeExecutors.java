@@ -35,7 +35,7 @@ public interface NodeExecutors extends AutoCloseable {
     /** A thread for each backup that is being sent. */
     Executor backups();
 
-    /** A few threads for large reads. */
+    /** A few threads for large reads. Throws TOO_MANY_REQUESTS when too many wait. */
     Executor workers();
 
     /**

@@ -1,5 +1,6 @@
 package io.metastore.node.runtime;
 
+import io.metastore.api.EtcdError;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -13,8 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** The threads of a node in production. */
 final class NodeThreads implements NodeExecutors {
-    /** Large reads that may wait for a worker. Further ones run on their caller's thread. */
-    static final int WAITING_READS_MAX = 1024;
+    /** Large reads that may wait for a worker. Further ones fail with TOO_MANY_REQUESTS. */
+    static final int WAITING_READS_MAX = 16_384;
 
     private static final int BROWSING_THREADS = 2;
 
@@ -50,7 +51,9 @@ final class NodeThreads implements NodeExecutors {
                         workerThreads,
                         WAITING_READS_MAX,
                         "metastore-worker",
-                        new ThreadPoolExecutor.CallerRunsPolicy());
+                        (read, pool) -> {
+                            throw EtcdError.TOO_MANY_REQUESTS.exception();
+                        });
     }
 
     @Override

@@ -27,9 +27,17 @@ class SpaceTest {
     private RocksDbEngine engine;
 
     @BeforeEach
-    void fill() {
+    void open() {
         engine = RocksDbEngine.open(directory, MemoryBudget.BYTES_MIN, Rows::metadata);
-        for (int first = 0; first < ROWS; first += ROWS_PER_BATCH) {
+    }
+
+    private void fillAndMerge() {
+        fill(ROWS);
+        engine.defragment();
+    }
+
+    private void fill(int rows) {
+        for (int first = 0; first < rows; first += ROWS_PER_BATCH) {
             try (WriteBatch batch = engine.begin()) {
                 for (int row = first; row < first + ROWS_PER_BATCH; row++) {
                     byte[] value = new byte[VALUE_BYTES];
@@ -39,7 +47,6 @@ class SpaceTest {
                 batch.commit();
             }
         }
-        engine.defragment();
     }
 
     @AfterEach
@@ -49,6 +56,7 @@ class SpaceTest {
 
     @Test
     void it_comes_back_by_itself_after_deletions_that_were_flushed() throws InterruptedException {
+        fillAndMerge();
         long before = engine.sizeBytes();
         assertThat(before).isGreaterThan((long) ROWS * VALUE_BYTES);
         deleteNineOfTen();
@@ -62,7 +70,41 @@ class SpaceTest {
     }
 
     @Test
+    void it_comes_back_in_a_store_that_has_never_been_merged() throws InterruptedException {
+        fill(ROWS / 10);
+        engine.flush();
+        long before = engine.sizeBytes();
+        try (WriteBatch batch = engine.begin()) {
+            for (int row = 1; row < ROWS / 10; row++) {
+                batch.delete(Keyspace.HISTORY, key(row));
+            }
+            batch.commit();
+        }
+
+        engine.flush();
+
+        for (int waits = 0; waits < 1000 && engine.sizeBytes() > before / 4; waits++) {
+            TimeUnit.MILLISECONDS.sleep(20);
+        }
+        assertThat(engine.sizeBytes()).isLessThanOrEqualTo(before / 4);
+        assertThat(remaining()).isOne();
+    }
+
+    @Test
+    void the_engine_can_be_closed_and_opened_while_it_comes_back() {
+        fillAndMerge();
+        deleteNineOfTen();
+        engine.flush();
+
+        engine.close();
+        open();
+
+        assertThat(remaining()).isEqualTo(ROWS / 10);
+    }
+
+    @Test
     void a_few_deletions_cause_no_merge_of_the_history() throws InterruptedException {
+        fillAndMerge();
         long before = engine.sizeBytes();
         try (WriteBatch batch = engine.begin()) {
             for (int row = 0; row < ROWS; row += 20) {
@@ -81,6 +123,7 @@ class SpaceTest {
 
     @Test
     void size_in_use_goes_down_with_deletions_before_the_space_is_back() {
+        fillAndMerge();
         long before = engine.sizeInUseBytes();
         try (Cursor reader = scan()) {
             assertThat(reader.next()).isTrue();

@@ -1,5 +1,6 @@
 package io.metastore.node.access;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,14 +12,21 @@ import io.metastore.auth.AuthStore;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Author;
 import io.metastore.command.Command;
+import io.metastore.engine.Engine;
+import io.metastore.engine.WriteBatch;
+import io.metastore.engine.rocksdb.RocksDbEngine;
+import io.metastore.lease.LeaseStore;
 import io.metastore.log.AuditLog;
 import io.metastore.node.ReplicaFixture;
+import io.metastore.node.traffic.Traffic;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A member on which authentication is on, and alice, who may become root. */
 class CallerTest {
@@ -101,6 +109,47 @@ class CallerTest {
         revokeRoot();
         assertThat(alice.permitted(REQUEST, PermissionCheck::root, CallerTest::done))
                 .isCompletedExceptionally();
+    }
+
+    @Test
+    void the_deleted_keys_of_a_lease_are_passed_by_a_worker(@TempDir Path directory) {
+        try (Engine engine = RocksDbEngine.open(directory, 0, row -> row)) {
+            var leases = new LeaseStore(engine);
+            try (WriteBatch batch = engine.begin()) {
+                leases.write(batch).grant(7, 60);
+                leases.write(batch).grant(8, 60);
+                for (int key = 0; key < 1000; key++) {
+                    leases.write(batch).detach(7, ("a" + key).getBytes(UTF_8));
+                    leases.write(batch).detach(8, ("a" + key).getBytes(UTF_8));
+                }
+                leases.write(batch).attach(8, "forbidden".getBytes(UTF_8));
+                batch.commit();
+            }
+            Deque<Runnable> work = new ArrayDeque<>();
+            var lookup = LeaseLookup.of(engine, work::add);
+            var rules =
+                    new Caller.Rules(
+                            MemberGate.OPEN,
+                            users::state,
+                            lookup,
+                            loop -> catchUp(),
+                            new Traffic());
+            var caller =
+                    new Caller(
+                            alice.principal(),
+                            alice.origin(),
+                            Runnable::run,
+                            rules,
+                            AuditTrail.OFF);
+
+            var empty = caller.permitted(REQUEST, check -> check.writeLease(7), CallerTest::done);
+            var other = caller.permitted(REQUEST, check -> check.writeLease(8), CallerTest::done);
+            assertThat(work).hasSize(2);
+            work.forEach(Runnable::run);
+
+            assertThat(empty).isCompletedWithValue("done");
+            assertThat(other).isCompletedExceptionally();
+        }
     }
 
     @Test

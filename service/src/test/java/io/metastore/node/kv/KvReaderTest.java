@@ -1,17 +1,22 @@
 package io.metastore.node.kv;
 
+import static java.util.stream.IntStream.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.RangeRequest.SortOrder;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.command.Command;
 import io.metastore.engine.Engine;
+import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.WriteTxn;
+import io.metastore.mvcc.row.IndexKey;
 import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.runtime.CorruptionGuard;
@@ -19,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +51,20 @@ final class KvReaderTest {
         others.close();
         work.remove().run();
         assertThat(response.join().getKvs(0).getValue().size()).isEqualTo(100_000);
+        assertThat(memory.usedBytes()).isZero();
+    }
+
+    @Test
+    void a_read_that_the_workers_refuse_fails_and_returns_its_memory() {
+        var full =
+                new ResponseBuilder(
+                        memory,
+                        task -> {
+                            throw EtcdError.TOO_MANY_REQUESTS.exception();
+                        });
+
+        assertThat(full.buildLarge(room -> "read", 100_000, Runnable::run))
+                .isCompletedExceptionally();
         assertThat(memory.usedBytes()).isZero();
     }
 
@@ -84,7 +104,67 @@ final class KvReaderTest {
     }
 
     @Test
-    void a_stream_with_a_limit_is_counted_by_a_worker() {
+    void deleted_keys_in_rocksdb_are_passed_by_a_worker(@TempDir Path directory) {
+        try (Engine engine = RocksDbEngine.open(directory, 0, KeyMetadata::ofRow)) {
+            var store = new MvccStore(engine);
+            write(engine, txn -> txn.put(key("a"), key("v"), 0));
+            write(engine, txn -> txn.put(key("az"), key("v"), 0));
+            RangeRequest all =
+                    RangeRequest.newBuilder().setKey(key("a")).setRangeEnd(key("b")).build();
+            assertThat(reader(store).range(all, Runnable::run)).isCompleted();
+            write(engine, txn -> range(0, 1000).forEach(i -> txn.put(key("a" + i), key(""), 0)));
+            write(engine, txn -> txn.deleteRange(key("a0"), key("aa"), deleted -> {}));
+
+            RangeRequest.Builder last = all.toBuilder().setSortOrder(SortOrder.DESCEND);
+            assertThat(readByWorker(store, all).getCount()).isEqualTo(2);
+            assertThat(readByWorker(store, last.build()).getKvs(0).getKey()).isEqualTo(key("az"));
+            assertThat(readByWorker(store, last.setCountOnly(true).build()).getCount())
+                    .isEqualTo(2);
+            assertThat(readByWorker(store, all.toBuilder().setRevision(2).build()).getCount())
+                    .isOne();
+            assertThat(memory.usedBytes()).isZero();
+        }
+    }
+
+    @Test
+    void the_compacted_versions_of_a_key_are_passed_by_a_worker(@TempDir Path directory) {
+        try (Engine engine = RocksDbEngine.open(directory, 0, KeyMetadata::ofRow)) {
+            write(engine, txn -> txn.put(key("a"), key("first"), 0));
+            write(engine, txn -> txn.put(key("a"), key("second"), 0));
+            try (WriteBatch batch = engine.begin()) {
+                byte[] key = key("a").toByteArray();
+                range(0, 1000).forEach(i -> batch.delete(Keyspace.INDEX, IndexKey.of(key, 1, i)));
+                batch.commit();
+            }
+            RangeRequest past = RangeRequest.newBuilder().setKey(key("a")).setRevision(2).build();
+
+            assertThat(readByWorker(new MvccStore(engine), past).getKvs(0).getValue())
+                    .isEqualTo(key("first"));
+        }
+    }
+
+    private static void write(Engine engine, Consumer<WriteTxn> change) {
+        try (WriteBatch batch = engine.begin()) {
+            WriteTxn txn = new MvccStore(engine).write(batch);
+            change.accept(txn);
+            txn.end();
+            batch.commit();
+        }
+    }
+
+    private static ByteString key(String text) {
+        return ByteString.copyFromUtf8(text);
+    }
+
+    private RangeResponse readByWorker(MvccStore store, RangeRequest request) {
+        var response = reader(store).range(request, Runnable::run).toCompletableFuture();
+        assertThat(response).isNotDone();
+        work.remove().run();
+        return response.join();
+    }
+
+    @Test
+    void a_stream_is_counted_and_read_by_a_worker() {
         put("a1", 1);
         put("a2", 1);
         RangeRequest.Builder request =
@@ -97,7 +177,11 @@ final class KvReaderTest {
         assertThat(opened).isNotDone();
 
         work.remove().run();
-        assertThat(opened.toCompletableFuture().join().next().getCount()).isEqualTo(2);
+        var piece = opened.toCompletableFuture().join().next().toCompletableFuture();
+        assertThat(piece).isNotDone();
+
+        work.remove().run();
+        assertThat(piece.join().getCount()).isEqualTo(2);
     }
 
     @Test

@@ -62,7 +62,7 @@ final class CountedReadsTest {
             RangePieces pieces =
                     services.kv().rangeStream(RANGE, caller).toCompletableFuture().join();
             while (!pieces.isFinished()) {
-                pieces.next();
+                pieces.next().toCompletableFuture().join();
             }
         }
         return top.toCompletableFuture().join();

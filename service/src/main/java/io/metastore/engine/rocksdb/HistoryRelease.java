@@ -1,0 +1,61 @@
+package io.metastore.engine.rocksdb;
+
+import io.metastore.engine.EngineException;
+import java.util.concurrent.CompletableFuture;
+import org.jboss.logging.Logger;
+
+/**
+ * Runs {@link DatabaseMaintenance#releaseHistory} on a thread of its own, so that nobody waits for
+ * the merge. One runs at a time, and at most one more waits. Any thread.
+ */
+final class HistoryRelease {
+    private static final Logger LOG = Logger.getLogger(HistoryRelease.class);
+
+    private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
+    private boolean waiting;
+    private boolean stopped;
+
+    synchronized void request(Database database) {
+        if (!waiting && !stopped) {
+            waiting = true;
+            last = last.thenRunAsync(() -> run(database), HistoryRelease::startThread);
+        }
+    }
+
+    private static void startThread(Runnable task) {
+        var thread = new Thread(task, "history-release");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private synchronized boolean begin() {
+        waiting = false;
+        return !stopped;
+    }
+
+    private void run(Database database) {
+        if (!begin() || !database.enter()) {
+            return;
+        }
+        try {
+            DatabaseMaintenance.releaseHistory(database);
+        } catch (IllegalStateException e) {
+            LOG.debug("the engine was closed during a merge", e);
+        } catch (EngineException e) {
+            // If the database cannot go on, its next commit fails.
+            LOG.warnf("compacted history stays on disk for now: %s", e.getMessage());
+        } finally {
+            database.leave();
+        }
+    }
+
+    /** Waits until the thread has left the database. Cancel its merge first. */
+    void stop() {
+        CompletableFuture<Void> running;
+        synchronized (this) {
+            stopped = true;
+            running = last;
+        }
+        running.join();
+    }
+}
