@@ -94,9 +94,9 @@ public final class LoopDisk implements AutoCloseable {
         return pool.resolve("image");
     }
 
-    /** Without noauto_da_alloc, ext4 would write the data of a renamed file that nobody synced. */
+    /** By default, ext4 writes renamed files and, every few seconds, its journal without a sync. */
     private void mount() {
-        run("mount", "-t", "ext4", "-o", "loop,noauto_da_alloc", image(), mountPoint);
+        run("mount", "-t", "ext4", "-o", "loop,noauto_da_alloc,commit=600", image(), mountPoint);
     }
 
     /** The mount point. */
