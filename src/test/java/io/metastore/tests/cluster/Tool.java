@@ -66,6 +66,16 @@ public enum Tool {
         return run(arguments, Redirect.PIPE, result);
     }
 
+    /** Starts a command that keeps running. The caller ends it. */
+    public Process start(Path log, List<String> arguments) throws IOException {
+        List<String> whole = new ArrayList<>(command());
+        whole.addAll(arguments);
+        return new ProcessBuilder(whole)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+    }
+
     private String run(List<String> arguments, Redirect input, @Nullable Path result) {
         List<String> whole = new ArrayList<>(command());
         whole.addAll(arguments);

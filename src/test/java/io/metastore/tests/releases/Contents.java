@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.authpb.Permission;
 import io.metastore.api.etcdserverpb.AuthRoleGetRequest;
@@ -27,6 +28,7 @@ import io.metastore.tests.client.Dump;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.LongStream;
 
 /**
  * Everything that a member has stored, as lines of text. Recordings contain these lines, so their
@@ -47,11 +49,14 @@ final class Contents {
     /**
      * @param client that of root, for a member that has been compacted and gets no writes
      */
-    static List<String> of(Client client, boolean hasUsers) {
+    static List<String> of(Client client, Recording recording) {
         Contents contents = new Contents(client);
         contents.addHistory();
         contents.addLeases();
-        if (hasUsers) {
+        if (recording.hasLevelSix()) {
+            contents.addTimes();
+        }
+        if (recording.hasUsers()) {
             contents.addUsers();
             contents.addRoles();
         }
@@ -61,6 +66,23 @@ final class Contents {
 
     static List<String> withoutCluster(List<String> lines) {
         return lines.stream().filter(line -> !line.startsWith(CLUSTER)).toList();
+    }
+
+    /** The values, leases, users and roles, which every copy of a cluster must have. */
+    static List<String> present(Client client) {
+        Contents contents = new Contents(client);
+        contents.lines.addAll(values(client));
+        contents.addLeases();
+        contents.addUsers();
+        contents.addRoles();
+        return contents.lines;
+    }
+
+    /** The same from the lines of {@link #of}. */
+    static List<String> present(List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.matches("(value|lease|auth|user|role|permission) .*"))
+                .toList();
     }
 
     /** The current keys and values, which are all that an export contains. */
@@ -90,6 +112,14 @@ final class Contents {
             List<String> keys = lease.getKeysList().stream().map(Contents::text).sorted().toList();
             add("lease %d granted=%d keys=%s", id, lease.getGrantedTTL(), keys);
         }
+    }
+
+    private void addTimes() {
+        HashKVResponse hash = client.maintenance().hashKV(HashKVRequest.getDefaultInstance());
+        var request = RevisionTimesRequest.newBuilder();
+        LongStream.rangeClosed(hash.getCompactRevision(), client.revision())
+                .forEach(request::addRevisions);
+        add("times %s", client.admin().revisionTimes(request.build()).getUnixSecondsList());
     }
 
     private void addUsers() {

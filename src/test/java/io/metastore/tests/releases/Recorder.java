@@ -2,6 +2,9 @@ package io.metastore.tests.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.tests.client.Await;
+import io.metastore.tests.client.Client;
+import io.metastore.tests.client.Dump;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Product;
@@ -44,9 +47,8 @@ final class Recorder {
         for (String engine : Recording.ENGINES) {
             Member member = launcher.prepare("--storage", engine).member(0);
             writeSnapshot(member);
-            writeLog(member);
-            Files.write(
-                    recording.contents(engine), Contents.of(member.client(), recording.hasUsers()));
+            writeLog(member, engine);
+            Files.write(recording.contents(engine), Contents.of(member.client(), recording));
             if (engine.equals(Recording.SAVED_ENGINE)) {
                 save(member);
             }
@@ -58,23 +60,57 @@ final class Recorder {
     private void writeSnapshot(Member member) {
         member.startRelease("--snapshot-count", "50");
         member.awaitReady();
+        if (recording.hasLevelSix()) {
+            Await.until("level 6", SNAPSHOT_MAX, () -> Contents.level(member.client()) >= 6);
+        }
         if (recording.hasUsers()) {
             Users.enable(member.client());
             member.signIn(Users.token(member.client(), Users.ROOT));
         }
-        Sample.write(member.client(), 0, recording.hasUsers());
+        Sample.write(member.client(), 0, recording);
         Snapshots.awaitAfter(member, member.client().status().getRaftIndex(), SNAPSHOT_MAX);
         member.kill();
     }
 
-    private void writeLog(Member member) {
+    private void writeLog(Member member, String engine) throws IOException {
         member.startRelease();
         member.awaitReady();
         long before = member.client().status().getRaftIndex();
-        Sample.write(member.client(), 1, recording.hasUsers());
+        Runnable write = () -> Sample.write(member.client(), 1, recording);
+        if (recording.hasLevelSix() && engine.equals(Recording.SAVED_ENGINE)) {
+            copyWhile(member, write);
+        } else {
+            write.run();
+        }
         assertThat(new SnapshotFolder(member).newestIndex())
                 .as("the snapshot")
                 .isBetween(1L, before);
+    }
+
+    /** The copies get the first round from a snapshot, and the second change by change. */
+    private void copyWhile(Member member, Runnable write) throws IOException {
+        Path plain = launcher.newDirectory();
+        Path encrypted = launcher.newDirectory();
+        Member standby = launcher.prepare("--storage", Recording.SAVED_ENGINE).member(0);
+        standby.startRelease();
+        standby.awaitReady();
+        try (Copies copies = new Copies(launcher, member)) {
+            copies.backUp(plain.toString());
+            copies.backUp(encrypted.toString(), Recording.keyFlag(launcher.newDirectory()));
+            copies.follow(standby);
+            copies.awaitNow();
+            write.run();
+            copies.awaitNow();
+            Client copy = standby.client().signedIn(Users.token(standby.client(), Users.ROOT));
+            Await.until(
+                    "the standby has the same leases",
+                    SNAPSHOT_MAX,
+                    () -> Dump.leases(copy).equals(Dump.leases(member.client())));
+        }
+        standby.kill();
+        pack(standby.dataDir(), recording.standby());
+        pack(plain, recording.continuous(false));
+        pack(encrypted, recording.continuous(true));
     }
 
     private void save(Member member) throws IOException {

@@ -17,6 +17,7 @@ record Recording(String commit) {
     static final String SAVED_ENGINE = "rocksdb";
 
     private static final String FIRST_RELEASE = "4e3e9a34";
+    private static final List<String> BEFORE_LEVELS = List.of(FIRST_RELEASE, "639ab56f");
     private static final int COMMIT_DIGITS = 8;
 
     /** One for each release, whether or not its files exist. */
@@ -38,6 +39,11 @@ record Recording(String commit) {
         return !commit.equals(FIRST_RELEASE);
     }
 
+    /** Whether the release has times, values that are stored once, standbys and agents. */
+    boolean hasLevelSix() {
+        return !BEFORE_LEVELS.contains(commit);
+    }
+
     Path directory() {
         return root().resolve(commit);
     }
@@ -57,6 +63,21 @@ record Recording(String commit) {
 
     Path export() {
         return directory().resolve("export.json");
+    }
+
+    /** The data directory of a standby of the member with {@link #SAVED_ENGINE}. */
+    Path standby() {
+        return directory().resolve("standby.zip");
+    }
+
+    /** The location of a continuous backup of that member. */
+    Path continuous(boolean encrypted) {
+        return directory().resolve(encrypted ? "continuous-encrypted.zip" : "continuous.zip");
+    }
+
+    /** Writes the key of the encrypted location into a directory, and returns its flag. */
+    static String keyFlag(Path directory) throws IOException {
+        return "--key-file=" + Files.writeString(directory.resolve("key"), "ab".repeat(32));
     }
 
     private static Path root() {

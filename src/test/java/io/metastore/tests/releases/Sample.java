@@ -36,13 +36,16 @@ final class Sample {
     }
 
     /** One round is for the snapshot, and the other for the log behind it. */
-    static void write(Client root, int round, boolean hasUsers) {
+    static void write(Client root, int round, Recording recording) {
         Sample sample = new Sample(root, "round" + round + "/");
         sample.compactedHistory(round);
         sample.keys();
         sample.leases(10L * (round + 1));
         sample.transaction();
-        if (hasUsers) {
+        if (recording.hasLevelSix()) {
+            sample.largeValues();
+        }
+        if (recording.hasUsers()) {
             sample.users(USERS.get(round));
         }
     }
@@ -71,6 +74,15 @@ final class Sample {
         root.kv().put(put(prefix + "deleted/b", "v"));
         root.kv().deleteRange(deletePrefix(prefix + "deleted/"));
         root.kv().put(put(prefix + "deleted/a", "created again"));
+    }
+
+    /** RocksDB stores values from 1 KiB on only once: current, replaced and deleted ones. */
+    private void largeValues() {
+        for (String letter : List.of("a", "b")) {
+            root.kv().put(put("large", (prefix + letter).repeat(130)));
+        }
+        root.kv().put(put(prefix + "large/deleted", "c".repeat(1_024)));
+        root.kv().deleteRange(delete(prefix + "large/deleted"));
     }
 
     private void leases(long firstId) {

@@ -1,8 +1,11 @@
 package io.metastore.tests.releases;
 
+import static io.metastore.tests.client.Refusal.assertRefused;
 import static io.metastore.tests.client.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status.Code;
+import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.tests.client.Client;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
@@ -46,6 +49,15 @@ final class StoredDataIT {
         return recordings().stream().filter(Recording::hasExport);
     }
 
+    static Stream<Recording> standbys() throws IOException {
+        return recordings().stream().filter(Recording::hasLevelSix);
+    }
+
+    static Stream<Arguments> locations() throws IOException {
+        return standbys()
+                .flatMap(one -> Stream.of(Arguments.of(one, false), Arguments.of(one, true)));
+    }
+
     @ParameterizedTest
     @MethodSource("directories")
     void the_directory_of_a_killed_member_opens_whole(Recording recording, String engine)
@@ -56,7 +68,7 @@ final class StoredDataIT {
 
         Client root = start(member, recording);
 
-        assertThat(Contents.of(root, recording.hasUsers())).containsExactlyElementsOf(recorded);
+        assertThat(Contents.of(root, recording)).containsExactlyElementsOf(recorded);
         assertThatWorkContinues(member, root, recording);
     }
 
@@ -71,7 +83,7 @@ final class StoredDataIT {
         member.restore(unpacked.resolve("backup.db"));
         Client root = start(member, recording);
 
-        assertThat(Contents.withoutCluster(Contents.of(root, recording.hasUsers())))
+        assertThat(Contents.withoutCluster(Contents.of(root, recording)))
                 .containsExactlyElementsOf(Contents.withoutCluster(recorded));
         assertThatWorkContinues(member, root, recording);
     }
@@ -97,6 +109,58 @@ final class StoredDataIT {
         assertThat(Contents.values(member.client()))
                 .isNotEmpty()
                 .containsExactlyElementsOf(recorded);
+    }
+
+    @ParameterizedTest
+    @MethodSource("locations")
+    void a_continuous_backup_is_restored_whole(Recording recording, boolean encrypted)
+            throws IOException {
+        List<String> recorded = recorded(recording, Recording.SAVED_ENGINE);
+        Path scratch = launcher.newDirectory();
+        Path location = scratch.resolve("location");
+        Zip.unpack(recording.continuous(encrypted), location);
+        Member member = launcher.prepare().member(0);
+
+        if (encrypted) {
+            member.restore(location, "--bump-revision=0", Recording.keyFlag(scratch));
+        } else {
+            member.restore(location, "--bump-revision=0");
+        }
+        Client root = start(member, recording);
+
+        List<String> restored = Contents.of(root, recording);
+        assertThat(Contents.present(restored))
+                .containsExactlyElementsOf(Contents.present(recorded));
+        assertThat(restored)
+                .containsSequence(
+                        recorded.stream().filter(line -> line.startsWith("event ")).toList());
+        assertThatWorkContinues(member, root, recording);
+    }
+
+    @ParameterizedTest
+    @MethodSource("standbys")
+    void a_killed_standby_is_still_one_and_can_take_over(Recording recording) throws IOException {
+        List<String> recorded = recorded(recording, Recording.SAVED_ENGINE);
+        Member member = launcher.prepare("--storage", Recording.SAVED_ENGINE).member(0);
+        Zip.unpack(recording.standby(), member.dataDir());
+
+        Client root = start(member, recording);
+
+        assertRefused(Code.UNAVAILABLE, () -> root.kv().put(put("early", "v")));
+        int hash = root.maintenance().hashKV(HashKVRequest.getDefaultInstance()).getHash();
+        assertThat(recorded.get(0)).endsWith("hash=%08x".formatted(hash));
+        Tool.METASTORE.run(
+                List.of(
+                        "standby",
+                        "promote",
+                        "--accept-data-loss",
+                        "--allow-two-primaries",
+                        "--endpoints=" + member.clientUrl(),
+                        Users.flag(Users.ROOT),
+                        "--command-timeout=60s",
+                        "--dial-timeout=60s"));
+        assertThat(Contents.present(root)).containsExactlyElementsOf(Contents.present(recorded));
+        assertThatWorkContinues(member, root, recording);
     }
 
     private static List<String> recorded(Recording recording, String engine) throws IOException {
