@@ -3,7 +3,8 @@
 #
 #   abuse.sh [--etcd] [--seconds S] [--heap MB] [--only KIND]...
 #   abuse.sh --handshakes [--seconds S]    floods a member with handshakes of TLS while another client connects
-#   abuse.sh --check      measures nothing: each kind only until others were served and the abuser was disconnected
+#   abuse.sh --check [--only KIND]...      each kind until it has met its limit; the other client's median may be a second
+#   abuse.sh --check --strict [--only KIND]...    with all force, and its p99 may be 100 ms
 #
 #   --etcd        abuses a real etcd instead, for comparison
 #   --seconds S   time for each kind, 10 by default
@@ -18,13 +19,22 @@ set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/store.sh"
 
-if [[ $* == --check ]]; then
+if [[ ${1:-} == --check ]]; then
+    shift
+    export PYTHONDONTWRITEBYTECODE=1
     store_open
-    # Most processor time would go into compiling, which does not pay in so short a time.
-    export METASTORE_JAVA_OPTS="-Xmx512m -XX:TieredStopAtLevel=1 ${METASTORE_JAVA_OPTS:-}"
     # The largest puts would fill the quota of a small heap. On a busy machine, floods stay below the usual limit.
-    store_start metastore 1 --storage rocksdb --connection-overhead-bytes 4096
-    PYTHONDONTWRITEBYTECODE=1 python3 "$here/abuse/check.py" "${store_endpoints##*:}"
+    flags=(--storage rocksdb --connection-overhead-bytes 4096 --max-watchers-per-stream 20000)
+    if [[ ${1:-} == --strict ]]; then
+        export METASTORE_JAVA_OPTS="-Xmx1500m ${METASTORE_JAVA_OPTS:-}"
+    else
+        # Most processor time would go into compiling, which does not pay in so short a time.
+        export METASTORE_JAVA_OPTS="-Xmx512m -XX:TieredStopAtLevel=1 ${METASTORE_JAVA_OPTS:-}"
+        flags+=(--max-connections-per-address 500 --connection-start-timeout 3s)
+    fi
+    store_start metastore 1 "${flags[@]}"
+    (($#)) || ABUSE_PORT=${store_endpoints##*:} python3 "$here/abuse/test_check.py"
+    python3 "$here/abuse/check.py" --port "${store_endpoints##*:}" "$@"
     exit
 fi
 
@@ -43,7 +53,7 @@ if [[ ${1:-} == --etcd ]]; then
     product=$("$here/etcd.sh" | tail -n 1)/etcd
 fi
 while (($#)); do
-    (($# > 1)) || { sed -n '2,15s/^# \{0,1\}//p' "${BASH_SOURCE[0]}" >&2; exit 2; }
+    (($# > 1)) || { sed -n '2,16s/^# \{0,1\}//p' "${BASH_SOURCE[0]}" >&2; exit 2; }
     case $1 in
     --heap) heap=$2 ;;
     *) options+=("$1" "$2") ;;

@@ -5,6 +5,7 @@ import argparse
 import collections
 import multiprocessing
 import os
+import pathlib
 import resource
 import statistics
 import sys
@@ -19,7 +20,9 @@ P99_MILLIS_MAX = 1_000
 SETTLE_SECONDS = 1
 SETTLE_SECONDS_MAX = 60
 
-# As /proc/net/tcp6 shows them.
+SOCKETS = pathlib.Path("/proc/net/tcp6")
+
+# As that file shows them.
 ABUSER, ESTABLISHED, CLOSED_BY_CLIENT = "0200007F", "01", "08"
 
 
@@ -32,14 +35,13 @@ def abuse(kind, port, seconds):
     kinds.KINDS[kind](port, lambda: time.monotonic() < end)
 
 
-def settle(port):
+def await_closed(port):
     """Waits until the server has closed the abuser's connections, so that they do not count for the next kind.
 
     It first reads what the abuser has sent before it left."""
     end = time.monotonic() + SETTLE_SECONDS_MAX
-    while time.monotonic() < end and any(is_abuser(line.split(), port) for line in open("/proc/net/tcp6")):
+    while time.monotonic() < end and any(is_abuser(line.split(), port) for line in SOCKETS.read_text().splitlines()):
         time.sleep(0.2)
-    time.sleep(SETTLE_SECONDS)
 
 
 def is_abuser(connection, port):
@@ -69,7 +71,10 @@ def measure(kind, options, token):
     others.wait()
     abuser.terminate()
     abuser.join()
-    settle(options.port)
+    if abuser.exitcode > 0:
+        sys.exit(f"{kind}: the abuser has ended with {abuser.exitcode}")
+    await_closed(options.port)
+    time.sleep(SETTLE_SECONDS)
     met = [f"{name} {count - before.get(name, 0):.0f}"
            for name, count in refusals(options.port).items() if count > before.get(name, 0)]
     during = others.percentile(99)

@@ -1,72 +1,179 @@
 #!/usr/bin/env python3
-"""Checks that a member serves others during each abuse, and closes those who do not stop.
+"""Checks that each abuse meets its limit, and that the member serves others in time meanwhile.
 
-Waits for calls and not for time, so that it passes on slow machines, too. Started by abuse.sh --check."""
+Waits for signs and not for time, and repeats an attempt that was too slow, so that it passes on busy machines, too.
+Started by abuse.sh --check."""
 
+import argparse
 import multiprocessing
 import os
+import re
+import resource
+import statistics
 import sys
 import time
 
+import abuse
 import gateway
 import http2
 import kinds
+import signs
 
+ATTEMPTS = 5
 CALLS = 20
-CLOSED_SECONDS_MAX = 120
+MEDIAN_MILLIS_MAX = 1_000
+STRICT_P99_MILLIS_MAX = 100
+PAUSE_SECONDS = 0.005
+LOOK_SECONDS = 0.5
+SIGN_SECONDS_MAX = 120
+STRICT_SECONDS = 3
+END_SECONDS_MAX = 60
 
 
-def abuse(kind, port, closed):
-    parent = os.getppid()
-    kinds.closed = closed.set
-    # More would only take processor time. One connection is enough to be disconnected.
-    kinds.SENDERS, kinds.CONNECTIONS = 1, 1_000
-    kinds.UNREAD_ANSWERS, kinds.UNFINISHED_MESSAGES = 20, 200
+class Harm(Exception):
+    """A reason for the check to fail."""
 
-    def running():
+
+class Abuser(multiprocessing.Process):
+    """One kind of abuse in a process of its own, and what it has met."""
+
+    def __init__(self, kind, port, strict):
+        super().__init__(daemon=True)
+        self.kind, self.port, self.strict, self.sign = kind, port, strict, signs.SIGNS[kind]
+        self.connections, self.replied, self.closed, self.stopped = (multiprocessing.RawValue("i") for _ in range(4))
+        self.last_reply = multiprocessing.RawArray("B", b" " * 200)
+        self.counted = not self.sign.metric
+        self.parent = os.getpid()
+
+    def run(self):
+        kinds.connect, kinds.received, kinds.closed = self.connect, self.receive, self.lose
+        if self.strict:
+            # Clients usually have a machine of their own.
+            os.nice(10)
+        else:
+            # More would only take processor time.
+            kinds.SENDERS, kinds.CONNECTIONS = 1, 1_000
+            kinds.UNREAD_ANSWERS, kinds.UNFINISHED_MESSAGES = 20, 200
+        kinds.KINDS[self.kind](self.port, self.running)
+        if self.running():
+            sys.exit("the abuse has ended by itself")
+
+    def running(self):
+        enough = not self.strict and self.kind in kinds.ENDED and not self.missing()
         # Nobody else ends this process if the check is killed.
-        return os.getppid() == parent and not (kind in kinds.ENDED and closed.is_set())
+        return os.getppid() == self.parent and not self.stopped.value and not enough
 
-    kinds.KINDS[kind](port, running)
+    def connect(self, *arguments):
+        connection = http2.connect(*arguments)
+        self.connections.value += 1
+        return connection
+
+    def receive(self, data):
+        self.last_reply[:] = data[-200:].rjust(200)
+        if not self.replied.value and re.search(self.sign.reply, data, re.DOTALL):
+            self.replied.value = True
+
+    def lose(self):
+        self.closed.value = self.connections.value > 0
+
+    def missing(self):
+        """The first part of its sign that has not been seen, or an empty text."""
+        if self.connections.value < self.sign.connections:
+            return f"the abuser has opened {self.connections.value} of {self.sign.connections} connections"
+        if self.sign.reply and not self.replied.value:
+            return f"the abuser has not received {self.sign.reply!r}, but {bytes(self.last_reply).strip()!r}"
+        if self.sign.closed and not self.closed.value:
+            return "the abuser was not disconnected"
+        return "" if self.counted else f"{self.sign.metric} has not risen"
+
+    def require_no_failure(self):
+        if self.exitcode:
+            raise Harm(f"{self.kind}: the abuser has ended with {self.exitcode}")
 
 
-def check(together, port, token=None):
-    """Abuses the member in some ways at once. Returns what went wrong, or an empty text."""
-    closed = {kind: multiprocessing.Event() for kind in together}
-    workers = [multiprocessing.Process(target=abuse, args=(kind, port, closed[kind]))
-               for kind in together]
-    for worker in workers:
-        worker.start()
+def call_beside(abusers, client, before, seconds):
+    """Calls until all abusers have met their limits, and a little longer. Returns the milliseconds of each call."""
+    millis, calls_since, begun = [], 0, time.monotonic()
+    looked = begun
+    while calls_since < CALLS or time.monotonic() - begun < seconds:
+        for abuser in abusers:
+            abuser.require_no_failure()
+        if all(abuser.connections.value for abuser in abusers):
+            sent = time.monotonic()
+            client.call(kinds.PUT, b"\x0a\x09bystander\x12\x01v")
+            millis.append((time.monotonic() - sent) * 1000)
+            calls_since += not any(abuser.missing() for abuser in abusers)
+        for abuser in abusers:
+            if not abuser.counted and time.monotonic() - looked > LOOK_SECONDS:
+                abuser.counted = signs.has_risen(abuser.sign.metric, before, signs.counters(abuser.port))
+                looked = time.monotonic()
+        if time.monotonic() - begun > SIGN_SECONDS_MAX and not calls_since:
+            raise Harm("; ".join(f"{abuser.kind}: {abuser.missing()}" for abuser in abusers if abuser.missing()))
+        time.sleep(PAUSE_SECONDS)
+    return millis
+
+
+def attempt(together, port, strict, token):
+    """Abuses the member in some ways at once. Returns the milliseconds of another client's calls."""
+    before = signs.counters(port)
+    abusers = [Abuser(kind, port, strict) for kind in together]
+    for abuser in abusers:
+        abuser.start()
     try:
         client = http2.Client(port, token)
-        for _ in range(CALLS):
-            client.call(kinds.PUT, b"\x0a\x09bystander\x12\x01v")
-        deadline = time.monotonic() + CLOSED_SECONDS_MAX
-        for kind in kinds.ENDED.intersection(together):
-            if not closed[kind].wait(max(0, deadline - time.monotonic())):
-                return f"{kind}: the abuser was not disconnected"
-        client.call(kinds.PUT, b"\x0a\x09bystander\x12\x01v")
-        return ""
+        with client.connection:
+            millis = call_beside(abusers, client, before, STRICT_SECONDS if strict else 0)
+        for abuser in abusers:
+            abuser.stopped.value = True
+        for abuser in abusers:
+            abuser.join(END_SECONDS_MAX)
+            if abuser.is_alive():
+                raise Harm(f"{abuser.kind}: the abuser does not end")
+            abuser.require_no_failure()
+        return millis
     except OSError as failure:
-        return f"another client was not served: {failure}"
+        raise Harm(f"another client was not served: {failure}") from failure
     finally:
-        for worker in workers:
-            worker.terminate()
-            worker.join()
+        for abuser in abusers:
+            abuser.kill()
+            abuser.join()
+        abuse.await_closed(port)
+
+
+def check(together, port, strict=False, token=None):
+    """Returns how long another client has waited, or raises Harm."""
+    millis_max = STRICT_P99_MILLIS_MAX if strict else MEDIAN_MILLIS_MAX
+    for number in range(1, ATTEMPTS + 1):
+        millis = attempt(together, port, strict, token)
+        median, p99 = (statistics.quantiles(millis, n=100, method="inclusive")[part - 1] for part in (50, 99))
+        waits = f"{len(millis)} calls, median {median:.0f} ms, p99 {p99:.0f} ms, longest {max(millis):.0f} ms"
+        if (p99 if strict else median) <= millis_max:
+            return f"{waits}, attempt {number}"
+    raise Harm(f"others have waited more than {millis_max} ms in {ATTEMPTS} attempts; the last had {waits}")
 
 
 def main():
-    port, failed = int(sys.argv[1]), False
+    parser = argparse.ArgumentParser()
+    parser.add_argument("--port", type=int, required=True)
+    parser.add_argument("--strict", action="store_true")
+    parser.add_argument("--only", action="append", choices=list(kinds.KINDS))
+    options = parser.parse_args()
+    _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+
+    chosen = [kind for kind in kinds.KINDS if kind in (options.only or kinds.KINDS)]
     # The member takes ten seconds to disconnect a client, so these run at the same time.
-    ended = [kind for kind in kinds.KINDS if kind in kinds.ENDED]
-    alone = [[kind] for kind in kinds.KINDS if kind not in kinds.ENDED and kind != kinds.GUESSES]
-    for together in [*alone, ended, [kinds.GUESSES]]:
-        token = gateway.sign_in(port) if kinds.GUESSES in together else None
+    ended = [] if options.strict else [kind for kind in chosen if kind in kinds.ENDED]
+    failed = False
+    for together in filter(None, [ended, *([kind] for kind in chosen if kind not in ended)]):
+        token = gateway.sign_in(options.port) if kinds.GUESSES in together else None
         begun = time.monotonic()
-        problem = check(together, port, token)
-        failed |= bool(problem)
-        print(f"{time.monotonic() - begun:5.1f} s  {', '.join(together)}: {problem or 'ok'}", flush=True)
-    sys.exit("others were harmed" if failed else 0)
+        try:
+            result = f"ok, {check(together, options.port, options.strict, token)}"
+        except Harm as harm:
+            result, failed = f"FAILED, {harm}", True
+        print(f"{time.monotonic() - begun:5.1f} s  {', '.join(together)}: {result}", flush=True)
+    sys.exit("the check of abuse has failed" if failed else 0)
 
 
 if __name__ == "__main__":

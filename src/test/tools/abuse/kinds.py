@@ -41,6 +41,10 @@ def closed():
     """Called when the server has closed a connection of the abuser."""
 
 
+def received(data):
+    """Called with what the server has sent to the abuser."""
+
+
 class Sender:
     """Sends blocks on one connection as fast as the server takes them."""
 
@@ -51,7 +55,8 @@ class Sender:
         self.rest = memoryview(block(0))
 
     def proceed(self):
-        with contextlib.suppress(BlockingIOError):
+        # If the server has closed the connection, its last words can still be read.
+        with contextlib.suppress(BlockingIOError, ConnectionError):
             self.rest = self.rest[self.connection.send(self.rest):]
             if not self.rest:
                 self.number += 1
@@ -77,8 +82,8 @@ def flood(port, running, first, block):
 def drain(connection):
     """Reads what the server has sent."""
     with contextlib.suppress(BlockingIOError):
-        while connection.recv(1 << 20):
-            pass
+        while data := connection.recv(1 << 20):
+            received(data)
         raise ConnectionError("the server closed the connection")
 
 

@@ -1,0 +1,70 @@
+"""Shows that the check can fail. Needs a member, whose port is in ABUSE_PORT."""
+
+import contextlib
+import io
+import os
+import time
+import unittest
+from collections.abc import Callable
+from unittest import mock
+
+import check
+import http2
+import kinds
+
+PORT = int(os.environ["ABUSE_PORT"])
+
+
+def throws(port: int, running: Callable[[], bool]) -> None:
+    raise RuntimeError("planted")
+
+
+def returns(port: int, running: Callable[[], bool]) -> None:
+    pass
+
+
+def only_connects(port: int, running: Callable[[], bool]) -> None:
+    with kinds.connect(port, http2.start()):
+        while running():
+            time.sleep(0.1)
+
+
+def throws_in_the_end(port: int, running: Callable[[], bool]) -> None:
+    kinds.churn(port, running)
+    throws(port, running)
+
+
+class CheckTest(unittest.TestCase):
+    def harm(self, abuser: Callable[[int, Callable[[], bool]], None], *together: str) -> str:
+        with (mock.patch.dict(kinds.KINDS, dict.fromkeys(together, abuser)),
+              contextlib.redirect_stderr(io.StringIO()),
+              self.assertRaises(check.Harm) as raised):
+            check.check(together, PORT)
+        return str(raised.exception)
+
+    def test_an_abuser_that_throws_at_once_fails_each_kind(self) -> None:
+        for kind in kinds.KINDS:
+            self.assertEqual(self.harm(throws, kind), f"{kind}: the abuser has ended with 1")
+
+    def test_an_abuser_that_returns_at_once_fails(self) -> None:
+        self.assertEqual(self.harm(returns, "watchers"), "watchers: the abuser has ended with 1")
+
+    def test_an_abuser_that_throws_in_the_end_fails(self) -> None:
+        self.assertIn("the abuser has ended with 1", self.harm(throws_in_the_end, "connections that come and go"))
+
+    @mock.patch.object(check, "SIGN_SECONDS_MAX", 1)
+    def test_an_abuser_that_does_no_harm_fails_each_kind(self) -> None:
+        harm = "; " + self.harm(only_connects, *kinds.KINDS)
+        self.assertEqual([kind for kind in kinds.KINDS if f"; {kind}: " not in harm], [])
+
+    def test_only_slow_attempts_fail_and_one_in_time_passes(self) -> None:
+        one_slow_call, slow, fast = [1.0] * 19 + [900.0], [1001.0] * 20, [100.0] * 20
+        for strict, millis in (False, slow), (True, one_slow_call):
+            with mock.patch.object(check, "attempt", return_value=millis), self.assertRaisesRegex(check.Harm, "waited more than"):
+                check.check(["pings"], PORT, strict)
+            with mock.patch.object(check, "attempt", side_effect=[millis, fast]):
+                self.assertIn("attempt 2", check.check(["pings"], PORT, strict))
+
+
+if __name__ == "__main__":
+    unittest.main()
