@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs etcd's own end-to-end tests of authentication and TLS with MetaStore in the place of etcd.
+# Runs etcd's own end-to-end tests of authentication, TLS and new members with MetaStore in the place of etcd.
 #
 #   auth-suite.sh [PATTERN]     the tests whose names match, such as TestAuthLease; all by default
 #
@@ -21,7 +21,7 @@ TestEtcdPeerMultiCNAuth                     the same
 TestEtcdPeerNameAuth                        the same
 '
 # Those with NoTLS in their name test something else.
-topic='Auth|TLS|Cert|CRL|CipherSuites|TestUser|TestRole|TestRootRole'
+topic='Auth|TLS|Cert|CRL|CipherSuites|TestUser|TestRole|TestRootRole|TestMemberAdd'
 
 suite=$("$here/etcdctl-suite.sh" --build | tail -n 1)
 tools=$("$here/etcd.sh" | tail -n 1)
@@ -70,4 +70,4 @@ run() {
 }
 { run common && run e2e; } | tee "$scratch/results"
 echo "$log"
-! grep -q -- '^--- FAIL' "$scratch/results"
+grep -q -- '^--- PASS' "$scratch/results" && ! grep -q -- '^--- FAIL' "$scratch/results"

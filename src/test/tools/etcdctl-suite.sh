@@ -77,4 +77,4 @@ export ETCDCTL_COMMAND_TIMEOUT=60s ETCDCTL_DIAL_TIMEOUT=60s
     run e2e TestCtlV3
 } | tee "$scratch/results"
 echo "$log"
-! grep -q -- '^--- FAIL' "$scratch/results"
+grep -q -- '^--- PASS' "$scratch/results" && ! grep -q -- '^--- FAIL' "$scratch/results"
