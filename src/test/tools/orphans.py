@@ -29,7 +29,8 @@ JAVA_SKIP = (r"@(?:[\w.]+\.)?(?!EnabledOnOs\(OS.LINUX\)|DisabledOnOs\(OS.WINDOWS
              r"|\bAssumptions\b|\bTestAbortedException\b")
 JAVA_IF_FULL = r'\bif \(!?(?:FULL|Boolean.getBoolean\("tests.full"\))'
 OTHER_SKIP = {
-    ".go": r"\.Skip(?:f|Now)?\(|^//go:build",
+    # The gate sets METASTORE=1.
+    ".go": r'(?<!"METASTORE"\) != "1" \{\n)^.*\.Skip(?:f|Now)?\(|^//go:build',
     ".js": r"\.(?:skip|todo|only)\(|\b(?:skip|todo|only):",
     ".py": r"^ *@(?:unittest\.)?(?:skip|expectedFailure)|\.skipTest\(",
 }
