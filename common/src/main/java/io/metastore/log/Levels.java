@@ -4,6 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.logging.Filter;
 import org.jboss.logmanager.Level;
 
 /**
@@ -35,7 +39,37 @@ final class Levels {
     private static final List<String> ELECTION_WORDS =
             List.of("replicator", "ConfigurationChangeDone", "waitCaughtUp");
 
+    /** Categories that log a failure of one request or connection, which its client can repeat. */
+    private static final List<String> ABOUT_REQUESTS =
+            List.of(
+                    "io.metastore.grpc.",
+                    "io.metastore.http.gateway.",
+                    "io.metastore.rest.",
+                    "io.metastore.watch.",
+                    "io.grpc.",
+                    "io.netty.",
+                    "io.quarkus.grpc.",
+                    "io.quarkus.vertx.",
+                    "io.smallrye.",
+                    "io.vertx.",
+                    "org.jboss.resteasy.");
+
     private Levels() {}
+
+    /**
+     * Lets the warnings and errors about requests through only when it is their category's turn.
+     *
+     * @param turns creates what decides this for one category
+     */
+    static Filter pacingRequests(Supplier<BooleanSupplier> turns) {
+        Map<String, BooleanSupplier> categories = new ConcurrentHashMap<>();
+        return line -> {
+            String category = String.valueOf(line.getLoggerName());
+            return line.getLevel().intValue() < Level.WARN.intValue()
+                    || ABOUT_REQUESTS.stream().noneMatch(category::startsWith)
+                    || categories.computeIfAbsent(category, first -> turns.get()).getAsBoolean();
+        };
+    }
 
     /** Whether a message of {@link #CONSENSUS_NODE} at level error is a real error. */
     static boolean isError(String message) {

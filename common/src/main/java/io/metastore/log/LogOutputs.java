@@ -13,8 +13,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.logging.Filter;
 import java.util.logging.Handler;
 import java.util.logging.Level;
+import org.jboss.logmanager.ExtHandler;
 import org.jboss.logmanager.ExtLogRecord;
 import org.jboss.logmanager.LogContext;
 import org.jboss.logmanager.Logger;
@@ -34,7 +38,30 @@ public final class LogOutputs {
 
     private static final List<Layout> LAYOUTS = new ArrayList<>();
 
+    private static volatile Filter pace = line -> true;
+
+    /** All outputs. Quarkus replaces the filter of this handler, so the pace cannot be that. */
+    private static final ExtHandler OUTPUTS =
+            new ExtHandler() {
+                @Override
+                protected void doPublish(ExtLogRecord line) {
+                    if (pace.isLoggable(line)) {
+                        publishToNestedHandlers(line);
+                    }
+                }
+            };
+
     private LogOutputs() {}
+
+    /**
+     * Keeps clients from filling the log with the failures of their requests. {@link LineCounts}
+     * still counts all of them.
+     *
+     * @param turns creates what decides whether one category may log a line now
+     */
+    public static void paceRequests(Supplier<BooleanSupplier> turns) {
+        pace = Levels.pacingRequests(turns);
+    }
 
     /**
      * Installs the outputs for the rest of the process.
@@ -43,7 +70,6 @@ public final class LogOutputs {
      */
     public static synchronized void install(LogSettings settings) throws IOException {
         List<Handler> handlers = new ArrayList<>();
-        handlers.add(LineCounts.ofThisProcess());
         if (settings.stdout()) {
             handlers.add(handler(new FileOutputStream(FileDescriptor.out), settings));
         }
@@ -54,8 +80,11 @@ public final class LogOutputs {
             handlers.add(handler(open(file, settings.rotation()), settings));
         }
         setLevel(settings.level());
+        OUTPUTS.setHandlers(handlers.toArray(new Handler[0]));
         // This replaces a handler that would buffer all lines until Quarkus has started.
-        LogContext.getLogContext().getLogger("").setHandlers(handlers.toArray(new Handler[0]));
+        LogContext.getLogContext()
+                .getLogger("")
+                .setHandlers(new Handler[] {LineCounts.ofThisProcess(), OUTPUTS});
         System.setOut(PrintedLines.as("stdout"));
         System.setErr(PrintedLines.as("stderr"));
     }

@@ -9,7 +9,8 @@ import org.jboss.logging.Logger;
 
 /**
  * Logs why handshakes fail: at most one line every ten seconds, because a program with a wrong
- * certificate does not give up. Any thread.
+ * certificate does not give up. It also sets the pace of other lines that clients cause. Any
+ * thread.
  */
 public final class RejectionLog {
     private static final Logger LOG = Logger.getLogger(RejectionLog.class);
@@ -29,14 +30,17 @@ public final class RejectionLog {
      * @param client the address of the other side
      */
     public void rejected(String client, Throwable failure) {
-        long now = nanoTime.getAsLong();
-        long told = toldNanos.get();
         // Probes of load balancers connect and say nothing.
-        if (!(failure instanceof ClosedChannelException)
-                && now - told >= PAUSE_NANOS
-                && toldNanos.compareAndSet(told, now)) {
+        if (!(failure instanceof ClosedChannelException) && takeTurn()) {
             String reason = HandshakeFailures.reason(failure);
             LogLine.warn("rejected connection from %s: %s".formatted(client, reason)).to(LOG);
         }
+    }
+
+    /** Whether a line may be logged now. If so, the next one has to wait. */
+    public boolean takeTurn() {
+        long now = nanoTime.getAsLong();
+        long told = toldNanos.get();
+        return now - told >= PAUSE_NANOS && toldNanos.compareAndSet(told, now);
     }
 }

@@ -30,6 +30,7 @@ final class ClientRoutes {
             PrometheusMeterRegistry registry) {
         // Before Quarkus' own routes. Those without a path see the request as it was sent.
         int order = Integer.MIN_VALUE;
+        router.route().order(order++).failureHandler(HttpRoutes::refuseMalformed);
         router.route().order(order++).handler(ClientPipeline.route(clients));
         router.route().order(order++).handler(grpc);
         router.route().order(order++).handler(new TransferEncodingHandler());

@@ -10,6 +10,7 @@ import io.metastore.cli.tool.ExitCode;
 import io.metastore.disk.UnpackedLibrary;
 import io.metastore.log.LogOutputs;
 import io.metastore.log.LogSettings;
+import io.metastore.tls.RejectionLog;
 import io.quarkus.runtime.LaunchMode;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -58,6 +59,7 @@ final class QuarkusNode implements NodeRunner {
     private static void writeLog(LogSettings settings) {
         try {
             LogOutputs.install(settings);
+            LogOutputs.paceRequests(() -> new RejectionLog(System::nanoTime)::takeTurn);
         } catch (IOException e) {
             throw new SettingException("log-outputs: cannot write to " + e.getMessage());
         }

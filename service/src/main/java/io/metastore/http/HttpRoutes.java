@@ -3,6 +3,8 @@ package io.metastore.http;
 import io.metastore.http.gateway.GatewayHandler;
 import io.metastore.http.health.HealthRoutes;
 import io.metastore.http.response.PlainText;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpStatusClass;
 import io.vertx.core.Handler;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -53,6 +55,19 @@ public final class HttpRoutes {
                     router.route("/v3/*").handler(handler);
                     router.route("/v3beta/*").handler(handler);
                 });
+    }
+
+    /** Responds to a request that the router rejects. Quarkus would log it as an error. */
+    public static void refuseMalformed(RoutingContext routing) {
+        int code = routing.statusCode();
+        if (!HttpStatusClass.CLIENT_ERROR.contains(code)) {
+            routing.next();
+        } else if (!routing.response().headWritten() && !routing.response().closed()) {
+            Throwable failure = routing.failure();
+            String reason = failure == null ? "" : ": " + failure.getMessage();
+            PlainText.answer(
+                    routing.request(), code, HttpResponseStatus.valueOf(code) + reason + "\n");
+        }
     }
 
     private static void noGoProfiles(RoutingContext routing) {

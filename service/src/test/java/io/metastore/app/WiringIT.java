@@ -1,5 +1,6 @@
 package io.metastore.app;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.ManagedChannel;
@@ -18,6 +19,7 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -31,6 +33,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member as Quarkus puts it together: its beans, and the order of {@link ClientRoutes}. */
 @QuarkusTest
@@ -88,6 +92,25 @@ final class WiringIT {
 
         assertThat(send("PUT", "/other", "1").statusCode()).isEqualTo(201);
         assertThat(send("GET", "/kv/other", "").body()).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "GET /version HTTP/1.1\r\n",
+                "GET /kv/a HTTP/1.1\r\nHost: a:b:[\r\n",
+                "GET ?a HTTP/1.1\r\nHost: a\r\n"
+            })
+    void a_malformed_request_is_told_what_is_wrong(String head) throws Exception {
+        try (var socket = new Socket(member.getHost(), member.getPort())) {
+            socket.setSoTimeout(120_000);
+            socket.getOutputStream().write((head + "Connection: close\r\n\r\n").getBytes(US_ASCII));
+
+            // Quarkus would log an error, and respond with its ID.
+            assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))
+                    .startsWith("HTTP/1.1 400")
+                    .contains("400 Bad Request: ");
+        }
     }
 
     @Test

@@ -21,6 +21,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -184,6 +186,24 @@ final class ReloadTest {
 
         assertThat(current.get()).isSameAs(before);
         assertThat(reload("{name: a, data-dir: ./d/}").getChangedList()).hasSize(1);
+    }
+
+    @Test
+    void a_client_that_repeats_a_rejected_reload_does_not_fill_the_log() {
+        start("--name=a");
+        var lines = new AtomicInteger();
+        Logger log = Logger.getLogger(Reloads.class.getName());
+        log.setFilter(line -> lines.incrementAndGet() < 0);
+        try {
+            for (int i = 0; i < 3; i++) {
+                assertThatThrownBy(() -> Eventually.get(reloads.reload()))
+                        .hasMessageContaining("without --config-file");
+            }
+        } finally {
+            log.setFilter(null);
+        }
+
+        assertThat(lines).hasValue(1);
     }
 
     @Test

@@ -45,6 +45,9 @@ public final class Reloads implements RunningSettings, AutoCloseable {
     private volatile boolean succeeded = true;
     private volatile int needingRestart;
 
+    /** Belongs to the thread. */
+    private @Nullable String lastRejection;
+
     /**
      * @param review compares new settings with the state of the member; returns warnings, or throws
      *     {@link SettingException}
@@ -104,6 +107,7 @@ public final class Reloads implements RunningSettings, AutoCloseable {
     }
 
     private void reloadOrLog(boolean onlyNews) {
+        lastRejection = null;
         try {
             reloadNow(onlyNews);
         } catch (SettingsRejectedException logged) {
@@ -148,6 +152,7 @@ public final class Reloads implements RunningSettings, AutoCloseable {
         }
         ReloadSettingsResponse response = plan.response();
         succeeded = true;
+        lastRejection = null;
         needingRestart = response.getNeedRestartCount();
         current.set(plan.config());
         if (!onlyNews || failedBefore || response.getChangedCount() > 0) {
@@ -162,9 +167,13 @@ public final class Reloads implements RunningSettings, AutoCloseable {
         return response;
     }
 
-    private static SettingsRejectedException rejected(@Nullable String reason) {
+    /** A client gets the reason itself, and must not fill the log by asking again. */
+    private SettingsRejectedException rejected(@Nullable String reason) {
         String message = "the settings stay as they are: " + reason;
-        LOG.warn(message);
+        if (!message.equals(lastRejection)) {
+            LOG.warn(message);
+        }
+        lastRejection = message;
         return new SettingsRejectedException(message);
     }
 
