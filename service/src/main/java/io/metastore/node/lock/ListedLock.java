@@ -7,7 +7,7 @@ import java.util.List;
  * A lock or an election in a list: keys below one name that each end in the id of their lease.
  *
  * @param queue its keys, oldest first. The first one owns the lock; there is always one
- * @param more whether there are keys that have not been looked at
+ * @param more whether newer keys wait behind these
  */
 public record ListedLock(ByteString name, List<Entry> queue, boolean more) {
     /** A key in the queue. Its create revision is the fencing token. */

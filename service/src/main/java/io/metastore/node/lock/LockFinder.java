@@ -12,15 +12,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the locks that leases own. Each lock has one owner, so it is found once. One thread. */
 final class LockFinder {
-    /** Keys of a queue that are looked at. */
+    /** Keys of a queue that are shown. */
     static final int QUEUE_MAX = 1_000;
 
     /** Keys of all queues together, after which a page ends. */
     static final int QUEUES_KEYS_MAX = 10_000;
+
+    private static final Comparator<ListedLock.Entry> BY_AGE =
+            Comparator.comparingLong(ListedLock.Entry::createRevision);
 
     private final ReadTxn txn;
     private final Caller caller;
@@ -55,20 +60,25 @@ final class LockFinder {
             restricted = true;
             return Optional.empty();
         }
-        List<ListedLock.Entry> queue = new ArrayList<>();
-        try (KeyWalk walk = txn.walk(range, 0, QUEUE_MAX)) {
+        // The order of the keys is not that of the queue, so any of them may be the owner's.
+        Queue<ListedLock.Entry> oldest = new PriorityQueue<>(BY_AGE.reversed());
+        boolean more = false;
+        try (KeyWalk walk = txn.walk(range, 0, Long.MAX_VALUE)) {
             while (walk.next()) {
                 keysRead++;
                 ListedLock.Entry entry = entry(name, walk.key());
                 if (entry != null) {
-                    queue.add(entry);
+                    oldest.add(entry);
+                }
+                if (oldest.size() > QUEUE_MAX) {
+                    oldest.remove();
+                    more = true;
                 }
             }
-            queue.sort(Comparator.comparingLong(ListedLock.Entry::createRevision));
-            return queue.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(new ListedLock(name, queue, walk.stoppedAt() != null));
         }
+        return oldest.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ListedLock(name, oldest.stream().sorted(BY_AGE).toList(), more));
     }
 
     /** Other keys below the name are no part of the lock. */

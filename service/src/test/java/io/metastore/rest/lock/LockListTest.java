@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.metastore.rest.RestFixture;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -38,6 +39,27 @@ final class LockListTest {
         assertThat(deploy.findValuesAsText("lease")).containsExactly("a3", "a1");
         assertThat(deploy.findValuesAsText("key")).containsExactly("deploy/a3", "deploy/a1");
         assertThat(page("?name=nobody").get("items")).isEmpty();
+    }
+
+    @Test
+    void the_owner_is_first_however_many_keys_come_before_its_own() throws Exception {
+        for (String lease : List.of("b1", "f1")) {
+            REST.json("POST", "/api/v1/leases", "{\"ttl\":600,\"id\":\"" + lease + "\"}");
+        }
+        enter("long", "f1");
+        enter("long", "b1");
+        for (int part = 0; part < 10; part++) {
+            String put = "{\"op\":\"put\",\"key\":\"long/c" + part + "-%d\",\"value\":\"\"}";
+            List<String> puts = IntStream.range(0, 110).mapToObj(put::formatted).toList();
+            REST.json("POST", "/api/v1/batch", "{\"operations\":" + puts + "}");
+        }
+
+        JsonNode lock = page("?name=long").at("/items/0");
+        REST.send("DELETE", "/api/v1/leases/b1", "");
+        REST.send("DELETE", "/api/v1/leases/f1", "");
+
+        assertThat(lock.get("queue").findValuesAsText("lease")).containsExactly("f1", "b1");
+        assertThat(lock.get("more").asBoolean()).isFalse();
     }
 
     private static void enter(String name, String lease) throws Exception {
