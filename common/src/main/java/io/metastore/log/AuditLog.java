@@ -9,10 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +36,17 @@ public final class AuditLog implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(AuditLog.class);
     private static final long CLOSE_SECONDS_MAX = 5;
+    private static final String DROPPED_BEFORE = "dropped_before";
     private static final int NEW_LINE = '\n';
     private static final Map<String, Object> END = Map.of();
 
     private final BlockingQueue<Map<String, Object>> waiting =
             new ArrayBlockingQueue<>(WAITING_MAX);
     private final LongAdder dropped = new LongAdder();
+
+    /** Lines that found no room since the last one that did. */
+    private final AtomicLong untold = new AtomicLong();
+
     private final @Nullable OutputStream out;
     private final Thread writer = new Thread(this::write, "metastore-audit");
 
@@ -75,9 +82,28 @@ public final class AuditLog implements AutoCloseable {
 
     /** Writes a line soon. Never blocks. */
     public void write(Map<String, Object> line) {
-        if (out != null && !waiting.offer(line)) {
-            dropped.increment();
+        if (out == null) {
+            return;
         }
+        long missing = untold.getAndSet(0);
+        if (!waiting.offer(afterGap(line, missing))) {
+            dropped.increment();
+            untold.addAndGet(missing + 1);
+        }
+    }
+
+    /** A reader of the log must see where lines are missing. */
+    private static Map<String, Object> afterGap(Map<String, Object> line, long missing) {
+        if (missing == 0) {
+            return line;
+        }
+        Map<String, Object> marked = new LinkedHashMap<>(line);
+        marked.put(DROPPED_BEFORE, droppedBefore(line) + missing);
+        return marked;
+    }
+
+    private static long droppedBefore(Map<String, Object> line) {
+        return line.get(DROPPED_BEFORE) instanceof Long count ? count : 0;
     }
 
     /** Lines that were not written, because too many were waiting or the disk failed. */
@@ -86,18 +112,18 @@ public final class AuditLog implements AutoCloseable {
     }
 
     private void write() {
-        boolean failing = false;
+        long failed = 0;
         try {
             for (var line = waiting.take(); line != END; line = waiting.take()) {
                 try {
-                    write(line, out);
-                    failing = false;
+                    write(afterGap(line, failed), out);
+                    failed = 0;
                 } catch (IOException e) {
                     dropped.increment();
-                    if (!failing) {
+                    if (failed == 0) {
                         LOG.errorf("the audit log cannot be written: %s", e.getMessage());
                     }
-                    failing = true;
+                    failed += 1 + droppedBefore(line);
                 }
             }
         } catch (InterruptedException e) {

@@ -2,10 +2,14 @@ package io.metastore.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -62,6 +66,28 @@ class AuditLogTest {
             assertThat(log.dropped()).isBetween((long) more, more + 1L);
             stuck.countDown();
         }
+    }
+
+    @Test
+    void the_next_line_says_how_many_are_missing() {
+        var written = new ByteArrayOutputStream();
+        OutputStream disk =
+                new FilterOutputStream(written) {
+                    @Override
+                    public void write(byte[] line) throws IOException {
+                        if (new String(line, StandardCharsets.UTF_8).contains("lost")) {
+                            throw new IOException("the disk is full");
+                        }
+                        super.write(line);
+                    }
+                };
+
+        try (AuditLog log = new AuditLog(disk)) {
+            List.of("lost", "lost", "a", "b").forEach(user -> log.write(Map.of("user", user)));
+        }
+
+        assertThat(written.toString(StandardCharsets.UTF_8))
+                .isEqualTo("{\"user\":\"a\",\"dropped_before\":2}\n{\"user\":\"b\"}\n");
     }
 
     @Test

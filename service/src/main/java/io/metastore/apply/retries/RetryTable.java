@@ -27,6 +27,9 @@ public final class RetryTable {
     /** The maximum size of all remembered requests. */
     static final long BYTES_MAX = 32 << 20;
 
+    /** What remains at least when requests have been forgotten for their size. */
+    private static final long NEARLY_FULL_BYTES = BYTES_MAX - (2 << 20);
+
     /** Expired requests that are removed for each new one. */
     private static final int EXPIRED_PER_REQUEST = 4;
 
@@ -64,6 +67,30 @@ public final class RetryTable {
     public static long size(View view) {
         Extent extent = Extent.read(view);
         return extent.next() - extent.first();
+    }
+
+    /**
+     * For how many seconds back the table knows all requests if it is so full that it forgets them
+     * early, but at least 1; otherwise 0.
+     */
+    public static long shortenedSeconds(View view, long clockMillis) {
+        return shortenedSeconds(view, clockMillis, REQUESTS_MAX);
+    }
+
+    static long shortenedSeconds(View view, long clockMillis, int requestsMax) {
+        Extent extent = Extent.read(view);
+        if (extent.next() - extent.first() < requestsMax && extent.bytes() < NEARLY_FULL_BYTES) {
+            return 0;
+        }
+        byte[] id = view.get(Keyspace.META, RetryRows.orderKey(extent.first()));
+        RememberedRequest oldest = RetryRows.request(view, ByteString.copyFrom(id));
+        // An ID is used again only after it has expired, so the table reaches back far enough.
+        if (oldest == null
+                || oldest.getNumber() != extent.first()
+                || isExpired(oldest, clockMillis)) {
+            return 0;
+        }
+        return Math.max(1, (clockMillis - oldest.getClockMillis()) / 1000);
     }
 
     /** Remembers a request that has been carried out. */

@@ -23,7 +23,7 @@ record JsonPlace(ByteBuffer json, int offset, String text) {
         String content = parser.getText();
         String told =
                 content.length() > TOLD_CHARACTERS_MAX
-                        ? content.substring(0, TOLD_CHARACTERS_MAX)
+                        ? content.substring(0, TOLD_CHARACTERS_MAX) + "..."
                         : content;
         JsonToken token = parser.currentToken();
         boolean quoted = token == JsonToken.VALUE_STRING || token == JsonToken.FIELD_NAME;

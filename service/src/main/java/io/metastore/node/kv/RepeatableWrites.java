@@ -36,8 +36,15 @@ public final class RepeatableWrites {
      * @param response the response of the txn. A repeated one has the first revision and the number
      *     of deleted keys, but neither keys nor values
      * @param repeated whether the write had been carried out before
+     * @param rememberedSeconds 0, unless the cluster forgets requests early. An attempt that was
+     *     longer ago than this has then not been recognized
      */
-    public record Answer(TxnResponse response, boolean repeated) {}
+    public record Answer(TxnResponse response, boolean repeated, long rememberedSeconds) {
+        /** The answer to a write without a name. */
+        public static Answer of(TxnResponse response) {
+            return new Answer(response, false, 0);
+        }
+    }
 
     public RepeatableWrites(KvService kv, LinearizableReads reads, Engine engine, Headers headers) {
         this.kv = kv;
@@ -101,7 +108,14 @@ public final class RepeatableWrites {
                         response.toBuilder()
                                 .setHeader(headers.apply(response.getHeader().getRevision()))
                                 .build(),
-                        true)
-                : new Answer(response, false);
+                        true,
+                        0)
+                : new Answer(response, false, rememberedSeconds());
+    }
+
+    private long rememberedSeconds() {
+        try (Snapshot snapshot = engine.snapshot()) {
+            return RetryTable.shortenedSeconds(snapshot, LeaseStore.clockMillis(snapshot));
+        }
     }
 }

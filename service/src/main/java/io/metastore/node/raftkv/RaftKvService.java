@@ -54,6 +54,7 @@ public final class RaftKvService {
                                 PutResponse.newBuilder()
                                         .setRevision(answer.response().getHeader().getRevision())
                                         .setRepeated(answer.repeated())
+                                        .setRememberedSeconds(answer.rememberedSeconds())
                                         .build());
     }
 
@@ -69,13 +70,14 @@ public final class RaftKvService {
                 .setRevision(answer.response().getHeader().getRevision())
                 .setDeleted(keys > 0)
                 .setRepeated(answer.repeated())
+                .setRememberedSeconds(answer.rememberedSeconds())
                 .build();
     }
 
     private CompletionStage<Answer> write(
             TxnRequest txn, io.metastore.api.raftkv.RequestId id, Caller caller) {
         if (id.getRequestId().isEmpty()) {
-            return kv.txn(txn, caller).thenApply(response -> new Answer(response, false));
+            return kv.txn(txn, caller).thenApply(Answer::of);
         }
         RequestId named = new RequestId(id.getClientId(), id.getRequestId(), txn.toByteString());
         return writes.txn(txn, named, caller);

@@ -93,7 +93,8 @@ public final class BrowserRules {
                                     + " If-None-Match, Last-Event-ID, X-Request-Id")
                     .set(
                             "Access-Control-Expose-Headers",
-                            "ETag, Idempotency-Replayed, Metastore-Create-Revision, Metastore-Lease, Metastore-Revision,"
+                            "ETag, Idempotency-Remembered-Seconds, Idempotency-Replayed,"
+                                    + " Metastore-Create-Revision, Metastore-Lease, Metastore-Revision,"
                                     + " Metastore-Time, Metastore-Version, Request-Id, Retry-After");
         }
     }

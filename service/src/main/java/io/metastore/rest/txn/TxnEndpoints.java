@@ -81,7 +81,18 @@ public final class TxnEndpoints {
                 answer.response().getHeader().getRevision(),
                 answer.response().getSerializedSize(),
                 content,
-                answer.repeated() ? Map.of("Idempotency-Replayed", "true") : Map.of());
+                headers(answer));
+    }
+
+    private static Map<String, String> headers(Answer answer) {
+        if (answer.repeated()) {
+            return Map.of("Idempotency-Replayed", "true");
+        }
+        return answer.rememberedSeconds() == 0
+                ? Map.of()
+                : Map.of(
+                        "Idempotency-Remembered-Seconds",
+                        Long.toString(answer.rememberedSeconds()));
     }
 
     private static EntryJson entries(Call call) {

@@ -28,7 +28,7 @@ final class Writes {
     CompletionStage<Answer> txn(TxnRequest txn, Call call) {
         String key = call.idempotencyKey();
         if (key == null) {
-            return kv.txn(txn, call.caller()).thenApply(response -> new Answer(response, false));
+            return kv.txn(txn, call.caller()).thenApply(Answer::of);
         }
         return repeatable
                 .txn(txn, new RequestId(CLIENT, key, txn.toByteString()), call.caller())

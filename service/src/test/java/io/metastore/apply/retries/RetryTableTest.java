@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,6 +47,19 @@ final class RetryTableTest {
         }
         assertThat(engine.count(Keyspace.META, new byte[0], null))
                 .isLessThanOrEqualTo(2 * REQUESTS_MAX + 1);
+    }
+
+    @Test
+    void a_table_that_forgets_early_says_how_far_back_it_reaches() {
+        for (int id = 0; id < 2 * REQUESTS_MAX; id++) {
+            clockMillis += 1000;
+            request(id, 0, id + 1);
+            assertThat(RetryTable.shortenedSeconds(engine, clockMillis, REQUESTS_MAX))
+                    .isEqualTo(id < REQUESTS_MAX - 1 ? 0 : REQUESTS_MAX - 1);
+        }
+
+        long later = clockMillis + RetryTable.KEPT_MILLIS;
+        assertThat(RetryTable.shortenedSeconds(engine, later, REQUESTS_MAX)).isZero();
     }
 
     private IdentifiedAnswer request(int id, int content, long revision) {
