@@ -27,10 +27,13 @@ public final class KubernetesValues {
         if (isEncrypted(value)) {
             return new KubernetesValue(Form.ENCRYPTED, "null", false);
         }
-        if (!value.startsWith(ENVELOPE)) {
-            return null;
-        }
         try {
+            if (!value.startsWith(ENVELOPE)) {
+                ByteString json = CborObjects.toJson(value);
+                return json == null
+                        ? null
+                        : new KubernetesValue(Form.OBJECT, json.toStringUtf8(), false);
+            }
             Envelope envelope = open(value);
             ObjectNode json = envelope.head();
             if (envelope.type() == null) {

@@ -1,6 +1,6 @@
 /**
  * Makes the values readable that Kubernetes stores. It stores its own objects as protobuf, with an
- * envelope that names their kind. Custom resources are JSON and need no translation.
+ * envelope that names their kind. Custom resources are JSON, which needs no translation, or CBOR.
  */
 @NullMarked
 package io.metastore.kubernetes;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import io.metastore.kubernetes.CborObjects;
 import io.metastore.kubernetes.DecodedObject;
 import io.metastore.kubernetes.FieldTree;
 import io.metastore.kubernetes.KubernetesValues;
@@ -165,12 +166,16 @@ public final class Query {
             ByteString value, long modRevision, FieldTree wanted)
             throws StreamConstraintsException {
         DecodedObject object = KubernetesValues.decodePart(value, wanted);
-        JsonNode json = object != null ? object.json() : JsonPart.parse(value, wanted);
+        ByteString fromCbor = CborObjects.toJson(value);
+        JsonNode json =
+                object != null
+                        ? object.json()
+                        : JsonPart.parse(fromCbor != null ? fromCbor : value, wanted);
         if (json == null) {
             return null;
         }
         if (modRevision > 0) {
-            ResourceVersion.fillIn(json, object != null, modRevision);
+            ResourceVersion.fillIn(json, object != null || fromCbor != null, modRevision);
         }
         return object != null ? object : new DecodedObject(json);
     }
