@@ -130,3 +130,12 @@ test('a timeline and charts that cannot be read say so', async t => {
     await page.locator('section', {has: page.getByRole('heading', {name})}).getByText('it is broken').waitFor();
   }
 });
+
+test('the page of changes says why the member has canceled its watcher', async t => {
+  const {page, open} = await openConsole(t);
+  await page.route('**/api/v1/watch', route => route.fulfill({
+    contentType: 'text/event-stream', body: 'event: canceled\ndata: {"reason":"previous values are too large"}\n\n',
+  }));
+  await open('changes');
+  await page.getByText('previous values are too large').first().waitFor();
+});

@@ -94,6 +94,7 @@ function begin(revision) {
 function receive({event, id, data}) {
   if (event === 'compacted') return;
   if (event === 'revoked') return end(new Problem({code: 'PERMISSION_DENIED', ...data}));
+  if (event === 'canceled') return end(new Problem({code: 'CANCELED', detail: data.reason}));
   for (const watcher of [...watchers]) {
     if (data.revision < watcher.next) continue;
     const events = (data.events ?? []).filter(change =>
