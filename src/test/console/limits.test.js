@@ -1,6 +1,7 @@
 // Where a limit keeps a page from showing everything, the page says so.
 import assert from 'node:assert/strict';
 import {answer, envelope, keyPath, openConsole, test} from './harness.js';
+import {base64} from './store.js';
 
 const LARGE = 'line\n'.repeat(60_000);
 
@@ -138,4 +139,19 @@ test('the page of changes says why the member has canceled its watcher', async t
   }));
   await open('changes');
   await page.getByText('previous values are too large').first().waitFor();
+});
+
+test('the lists of the load and the space say that there are more rows, and lead to them', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.putAll(Array.from({length: 31}, (_, at) => `/folders/${at}/key`));
+  const load = {requests: 1, writes: 1, bytes: 1, events: 0};
+  await answer(page, /\/api\/v1\/top\?/, 200, envelope({
+    total: load, members: [], clients: [], connections: [], prefixes: [], keys: [{key: 'a', load}], cut: ['keys'],
+  }));
+  await open('top');
+  await page.getByText('There are more rows.').waitFor();
+  await open('top', null, `?tab=space&prefix64=${base64('/folders/')}`);
+  await page.getByRole('link', {name: 'Show up to 100'}).click();
+  await page.locator('tbody tr').nth(30).waitFor();
+  assert.equal(await page.getByText('There are more rows.').count(), 0);
 });

@@ -81,3 +81,46 @@ test('the load names members that are missing, and shows names as text', async t
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   await checkAccessibility(page);
 });
+
+test('each member has a row, and only the one that is the cause is marked', async t => {
+  const {page, open} = await openConsole(t, {width: 390, height: 844});
+  const load = {requests: 0, writes: 0, bytes: 0, events: 0};
+  const vitals = {
+    latencyMillis: 1024, syncMillis: 2, diskWaitMillis: 0, pausedPercent: 0, cpuPercent: 31, heapBytes: 120 << 20,
+    heapBytesMax: 1 << 30, troubles: [], cause: 'none',
+  };
+  const member = (name, more) => ({id: name, name, state: 'counted', load, ...more});
+  await answer(page, /\/api\/v1\/top\?/, 200, envelope({total: load, members: [
+    member('m1', {vitals}),
+    member('m2', {leader: true, vitals: {...vitals, latencyMillis: 4, pausedPercent: 78, cause: 'paused'}}),
+    member('m3', {vitals: {...vitals, diskWaitMillis: 12_300, cause: 'disk', troubles: ['its disk hangs']}}),
+    member('m4'), member('m5', {state: 'unreachable', load: undefined}),
+  ]}));
+  await open('top');
+  await page.getByText('m2 is slow: its process did not run for 78% of the time.').waitFor();
+  await page.getByText('m3: its disk hangs.').waitFor();
+  const rows = await page.getByRole('table', {name: 'Members'}).locator('tbody tr').allInnerTexts();
+  assert.deepEqual(rows.map(row => row.replace(/\s+/g, ' ').trim()), [
+    'm1 CPU 31% Heap 120 MiB ≤ 1 s ≤ 2 ms 0%',
+    'm2 Leader Slow CPU 31% Heap 120 MiB ≤ 4 ms ≤ 2 ms 78%',
+    'm3 Slow CPU 31% Heap 120 MiB ≤ 1 s > 12.3 s 0%',
+    'm4 Older program – – –',
+    'm5 No response – – –',
+  ]);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+  await checkAccessibility(page);
+});
+
+test('a cluster with a sick member is not called healthy, and the overview leads to its figures', async t => {
+  const {page, store, open} = await openConsole(t);
+  const status = await store.status();
+  const [own] = status.cluster.members;
+  const other = (id, troubles) => ({...own, id, name: `m${id}`, state: {...own.state, role: 'follower', troubles}});
+  status.cluster.members.push(other('2', ['its disk hangs']), other('3', undefined));
+  await answer(page, /\/api\/v1\/status/, 200, envelope(status));
+  await open('overview');
+  await page.getByRole('heading', {name: 'm2 is sick'}).waitFor();
+  await page.getByRole('row', {name: /m2.*its disk hangs/}).waitFor();
+  await page.locator('.condition').getByRole('link', {name: 'Load'}).click();
+  await page.getByRole('table', {name: 'Members'}).getByRole('row', {name: /m1.*Leader.*\d%.*MiB of/}).waitFor();
+});

@@ -9,6 +9,7 @@ import io.metastore.app.metrics.LockMetrics;
 import io.metastore.app.metrics.NodeCollector;
 import io.metastore.app.metrics.NodeHistograms;
 import io.metastore.app.metrics.NodeMetrics;
+import io.metastore.app.metrics.ProcessVitals;
 import io.metastore.app.metrics.SpaceMetrics;
 import io.metastore.app.metrics.StandbyMetrics;
 import io.metastore.connection.ClientConnections;
@@ -65,6 +66,7 @@ final class MetricsProducer {
             Node node,
             NodeHistograms histograms,
             ClientConnections clients) {
+        node.services().top().measureVitalsWith(ProcessVitals.of(histograms, node.health()));
         node.ready()
                 .thenRun(
                         () ->

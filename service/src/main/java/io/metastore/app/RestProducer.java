@@ -3,7 +3,9 @@ package io.metastore.app;
 import io.metastore.address.UrlHosts;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
+import io.metastore.app.metrics.HttpLatency;
 import io.metastore.app.metrics.HttpMetrics;
+import io.metastore.app.metrics.NodeHistograms;
 import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
@@ -36,12 +38,14 @@ final class RestProducer {
             CurrentConfig config,
             RestSettings settings,
             HttpMetrics metrics,
+            NodeHistograms histograms,
             MessageWork work,
             Tracing tracing) {
         List<RequestObserver> observers =
                 new ArrayList<>(
                         List.of(
                                 metrics,
+                                new HttpLatency(histograms),
                                 new RestLog(
                                         HttpProducer.slowRequests(
                                                 "answering an HTTP request", config))));

@@ -150,7 +150,12 @@ public final class NodeServices {
 
     private static TopService top(Node node, Traffic traffic) {
         var peers = new PeerRequestSender(node.consensus);
-        return new TopService(traffic, node.cluster(), peers, node.environment.background());
+        return new TopService(
+                traffic,
+                node.cluster(),
+                peers,
+                () -> node.leadership().leader().memberId(),
+                new TopService.Timers(node.environment.timer(), node.environment.watchdog()));
     }
 
     private static KvService kv(Node node) {

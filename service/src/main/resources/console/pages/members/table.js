@@ -4,7 +4,7 @@ import {Badge, Button, Table} from '../../parts/controls.js';
 import {ActionsTitle} from '../../parts/facts.js';
 import {Name} from '../../parts/key-name.js';
 import {escaped} from '../../parts/unseen.js';
-import {Behind} from '../overview/members.js';
+import {Behind, Troubles} from '../overview/members.js';
 import {DownSince} from '../overview/timeline.js';
 import {versionOf} from './upgrade.js';
 
@@ -17,7 +17,8 @@ export function MemberTable({members, events, mayChange, onOpen}) {
     {title: t('members.member'), cell: member => html`
       <strong>${member.name ? html`<${Name} text=${member.name} />` : t('members.unnamed')}</strong>
       <div class="quiet mono member-id">${member.id}</div>
-      <div class="quiet member-url"><${Url} url=${escaped(member.clientUrls[0] ?? '')} /></div>`},
+      <div class="quiet member-url"><${Url} url=${escaped(member.clientUrls[0] ?? '')} /></div>
+      <${Troubles} member=${member} />`},
     {title: t('members.role'), cell: member => html`
       <div class="member-role"><${Role} member=${member} events=${events} /></div>`},
     {title: t('members.addresses'), wide: true, grow: true, cell: member => html`

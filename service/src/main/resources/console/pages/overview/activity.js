@@ -4,20 +4,15 @@ import {bytes, number, t} from '../../i18n/text.js';
 import {Chart} from '../../parts/chart.js';
 import {Select} from '../../parts/controls.js';
 import {nameText} from '../../parts/key-name.js';
+import {boundText, millisText} from '../../parts/millis.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
 import {spanOf} from '../../parts/scale.js';
 import {link} from '../../routes.js';
 
 const short = value => (value < 10_000 ? number(value) : `${number(value / 1000)}k`);
-const millis = value => (value < 1000 ? `${number(value)} ms` : `${number(value / 1000, 1)} s`);
-
-/** The last class of durations has no upper bound. */
-const MILLIS_MAX = 8192;
 
 const RATE = {figure: value => `${number(value, value < 10 ? 1 : 0)}/s`, scale: short, least: 10};
-const DURATION = {
-  figure: value => (value > MILLIS_MAX ? `> ${millis(MILLIS_MAX)}` : `≤ ${millis(value)}`), scale: millis, least: 20,
-};
+const DURATION = {figure: boundText, scale: millisText, least: 20};
 const COUNT = {figure: value => number(value), scale: short, least: 10};
 const SIZE = {figure: bytes, scale: bytes, least: 2 ** 20, binary: true};
 

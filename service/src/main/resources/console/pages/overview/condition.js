@@ -1,4 +1,6 @@
 import {html} from '../../lib.js';
+import {troublesOf} from '../../api/health.js';
+import {session} from '../../api/session.js';
 import {standbyOf, toneOf} from '../../api/standby.js';
 import {sentences, t} from '../../i18n/text.js';
 import {Icon} from '../../parts/icons.js';
@@ -17,7 +19,10 @@ export function conditionOf(status) {
   // A learner without a name has not been started yet.
   const silent = members.filter(member => !member.state && (member.name || !member.learner));
   const quorum = Math.floor(voters.length / 2) + 1;
-  const spare = voters.filter(member => member.state).length - quorum;
+  const sick = members.filter(member => troublesOf(member).length > 0);
+  const troubles = sentences(...sick.flatMap(member =>
+    troublesOf(member).map(trouble => t('overview.trouble', {name: memberText(member), trouble}))));
+  const spare = voters.filter(member => member.state && !sick.includes(member)).length - quorum;
   const alarm = ['CORRUPT', 'NOSPACE'].find(name =>
     status.errors.some(error => error.includes(name)));
   if (alarm) {
@@ -25,14 +30,18 @@ export function conditionOf(status) {
     return {tone: 'bad', title: t(`overview.${alarm}`), text, page: 'maintenance'};
   }
   if (!leader) {
-    return {tone: 'bad', title: t('overview.noLeader'), text: t('overview.noLeader.advice', {quorum})};
+    return {tone: 'bad', title: t('overview.noLeader'), text: sentences(troubles, t('overview.noLeader.advice', {quorum}))};
   }
   if (silent.length > 0) {
-    const names = new Intl.ListFormat(document.documentElement.lang)
-      .format(silent.map(memberText));
     return {
-      tone: 'warn', title: t('overview.silent', {names, count: silent.length}),
-      text: spareText(spare), page: 'members',
+      tone: 'warn', title: t('overview.silent', {names: namesOf(silent), count: silent.length}),
+      text: sentences(troubles, spareText(spare)), page: 'members',
+    };
+  }
+  if (sick.length > 0) {
+    return {
+      tone: spare < 0 ? 'bad' : 'warn', title: t('overview.sick', {names: namesOf(sick), count: sick.length}),
+      text: sentences(troubles, spare >= 0 && spareText(spare)), page: session.all ? 'top' : 'members',
     };
   }
   const percent = percentNearQuota(status);
@@ -49,6 +58,8 @@ export function conditionOf(status) {
   if (tone !== 'info') return {tone, title: t('overview.notFollowing'), text: respond};
   return {tone: 'good', title: t('overview.healthy'), text: respond};
 }
+
+const namesOf = members => new Intl.ListFormat(document.documentElement.lang).format(members.map(memberText));
 
 const historyText = ({member: {historyPercent: percent}}) =>
   sentences(percent !== undefined && t('overview.history', {percent}), t('overview.retention'));

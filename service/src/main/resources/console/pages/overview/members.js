@@ -1,7 +1,9 @@
 import {html} from '../../lib.js';
+import {troublesOf} from '../../api/health.js';
 import {bytes, number, t} from '../../i18n/text.js';
 import {Badge, Table} from '../../parts/controls.js';
 import {Name} from '../../parts/key-name.js';
+import {escaped} from '../../parts/unseen.js';
 import {versionOf} from '../members/upgrade.js';
 import {DownSince} from './timeline.js';
 
@@ -18,6 +20,13 @@ function Role({member, events}) {
   return html`<${Badge} tone=${role === 'leader' ? 'accent' : 'quiet'}>${t(`overview.${role}`)}<//>`;
 }
 
+/** Marks a member that cannot do its work, with the reasons. */
+export function Troubles({member}) {
+  const troubles = troublesOf(member);
+  return troubles.length > 0 && html`<div class="troubles"><${Badge} tone="bad">${t('overview.sickBadge')}<//>
+    ${' '}${escaped(troubles.join('; '))}</div>`;
+}
+
 /** Nobody is before the leader, but its answer may be older than the one it is compared with. */
 export function Behind({state: {role, entriesBehind: entries}}) {
   if (role === 'leader') return '–';
@@ -30,7 +39,8 @@ export function Members({status, events}) {
   const columns = [
     {title: t('overview.member'), grow: true, cell: member => html`
       <strong><${Name} text=${member.name || member.id} /></strong>
-      ${member.id === own && html`<span class="quiet"> ${t('overview.thisMember')}</span>`}`},
+      ${member.id === own && html`<span class="quiet"> ${t('overview.thisMember')}</span>`}
+      <${Troubles} member=${member} />`},
     {title: t('overview.role'), cell: member => html`<${Role} member=${member} events=${events} />`},
     {title: t('overview.behind'), numeric: true, wide: true,
       cell: known(state => html`<${Behind} state=${state} />`)},

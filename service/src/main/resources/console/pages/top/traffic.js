@@ -9,6 +9,7 @@ import {operands} from '../../parts/operands.js';
 import {Empty, State, useResource} from '../../parts/state.js';
 import {go, link} from '../../routes.js';
 import {argument} from '../keys/place.js';
+import {Members} from './members.js';
 import {More} from './more.js';
 
 /**
@@ -16,7 +17,7 @@ import {More} from './more.js';
  * @typedef {{requests: number, writes: number, bytes: number, events: number}} Load
  * @typedef {{user: string, address: string, api?: string, load: Load}} Client
  * @typedef {{range?: boolean, load: Load}} Keys a key or a prefix
- * @typedef {{seconds: number, approximate: boolean, total: Load, members: {id: string, name: string, state: string}[],
+ * @typedef {{seconds: number, approximate: boolean, total: Load, members: import('./members.js').Member[],
  *   clients: Client[], connections: Client[], prefixes: Keys[], keys: Keys[], cut?: string[]}} Top
  * @typedef {{name: unknown, load: Load, nested?: boolean}} Row
  */
@@ -101,6 +102,7 @@ function Lists({top, view}) {
   return html`
     ${missing.length > 0 && html`<${Notice} tone="warn" title=${t('top.incomplete')}>
       <p>${sentences(...missing.map(member => t(`top.member.${member.state}`, {name: memberText(member)})))}</p><//>`}
+    <${Members} members=${top.members} />
     ${total.requests + total.bytes + total.events === 0
       ? html`<${Empty} title=${t('top.idle')}><p class="quiet">${t('top.idleHint')}</p><//>`
       : html`

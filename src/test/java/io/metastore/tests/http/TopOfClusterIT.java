@@ -47,7 +47,7 @@ final class TopOfClusterIT {
             Await.pause(Duration.ofMillis(50));
         }
         JsonNode top = Http.json(answer.join().body()).get("data");
-        if (top.get("connections").size() < 3) {
+        if (top.get("connections").size() < 3 || top.findValues("latencyMillis").size() < 3) {
             return false;
         }
         assertThat(top.get("connections").findValuesAsText("api"))
@@ -55,7 +55,8 @@ final class TopOfClusterIT {
         assertThat(top.get("clients").findValuesAsText("address")).containsExactly("127.0.0.1");
         assertThat(top.get("members"))
                 .hasSize(3)
-                .allSatisfy(one -> assertThat(one.at("/load/bytes").asDouble()).isPositive());
+                .allSatisfy(one -> assertThat(one.at("/load/bytes").asDouble()).isPositive())
+                .allSatisfy(one -> assertThat(one.at("/vitals/heapBytes").asLong()).isPositive());
         return true;
     }
 

@@ -17,6 +17,7 @@ import io.metastore.api.admin.SpaceResponse;
 import io.metastore.api.admin.TopRequest;
 import io.metastore.api.admin.TopResponse;
 import io.metastore.api.admin.TopRow;
+import io.metastore.api.admin.Vitals;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListResponse;
 import io.metastore.api.etcdserverpb.StatusResponse;
@@ -37,7 +38,7 @@ final class TopCommandTest {
             TopResponse.newBuilder()
                     .setIntervalMillis(3000)
                     .setTotal(BOTH)
-                    .addMembers(member(1, State.COUNTED).setLoad(BOTH))
+                    .addMembers(member(1, State.COUNTED).setLoad(BOTH).setVitals(vitals()))
                     .addMembers(member(2, State.UNSUPPORTED))
                     .addMembers(member(3, State.UNREACHABLE))
                     .addClients(client("10.0.0.7", "", BOTH))
@@ -57,13 +58,14 @@ final class TopCommandTest {
         final List<TopRequest> requests = new CopyOnWriteArrayList<>();
         final Queue<Status> outcomes = new ConcurrentLinkedQueue<>();
         final AtomicInteger rounds = new AtomicInteger();
+        volatile TopResponse response = TOP;
 
         @Override
         public void top(TopRequest request, StreamObserver<TopResponse> to) {
             requests.add(request);
             Status outcome = outcomes.poll();
             if (outcome == null || outcome.isOk()) {
-                to.onNext(TOP);
+                to.onNext(response);
                 to.onCompleted();
             } else {
                 to.onError(outcome.asRuntimeException());
@@ -79,6 +81,7 @@ final class TopCommandTest {
                     SpaceResponse.newBuilder()
                             .setComplete(round == 3)
                             .setRevision(42)
+                            .setCut(request.getLimit() == 1)
                             .setTotal(space)
                             .addPrefixes(
                                     PrefixSpace.newBuilder()
@@ -95,6 +98,15 @@ final class TopCommandTest {
 
     private static MemberLoad.Builder member(int id, State state) {
         return MemberLoad.newBuilder().setId(id).setName("m" + id).setState(state);
+    }
+
+    private static Vitals.Builder vitals() {
+        return Vitals.newBuilder()
+                .setLatencyMillis(1024)
+                .setSyncMillis(2)
+                .setCpuPercent(31.4)
+                .setHeapBytes(120_000_000)
+                .setHeapBytesMax(1_000_000_000);
     }
 
     private static TopRow.Builder client(String address, String api, Load load) {
@@ -119,7 +131,11 @@ final class TopCommandTest {
                 .isEqualTo(
                         """
                         Per second: 1,201 requests, 1,200 writes, 12 MB, 0 events
-                        Requests by member: m1 1,201
+
+                             REQ/S  LATENCY     SYNC  PAUSED   CPU        HEAP  MEMBER
+                             1,201    1.0 s     2 ms      0%   31%  120 MB 12%  m1
+                                 -        -        -       -     -           -  m2 (older)
+                                 -        -        -       -     -           -  m3 (SILENT)
                         Not counted: m2 runs an older program
                         Not counted: m3 does not respond
 
@@ -148,12 +164,64 @@ final class TopCommandTest {
     }
 
     @Test
+    void the_members_that_are_the_cause_stand_out_within_80_columns() {
+        var paused = vitals().setPausedPercent(78).setCause(Vitals.Cause.PAUSED);
+        var hung =
+                vitals().clearSyncMillis()
+                        .setDiskWaitMillis(12_300)
+                        .setCause(Vitals.Cause.DISK)
+                        .addTroubles("it says\n" + "much ".repeat(14) + "more");
+        admin.response =
+                TopResponse.newBuilder()
+                        .addMembers(
+                                member(1, State.COUNTED)
+                                        .setLoad(LISTER)
+                                        .setVitals(paused)
+                                        .setLeader(true))
+                        .addMembers(member(2, State.COUNTED).setLoad(LISTER).setVitals(hung))
+                        .addMembers(member(3, State.COUNTED).setLoad(LISTER))
+                        .build();
+
+        assertThat(script.run("top", "--once")).isZero();
+
+        assertThat(script.out())
+                .contains(
+                        """
+                               1.0    1.0 s     2 ms     78%   31%  120 MB 12%  m1 (leader, SLOW)
+                               1.0    1.0 s  >12.3 s      0%   31%  120 MB 12%  m2 (SLOW)
+                               1.0        -        -       -     -           -  m3 (older)
+                        m1 is slow: its process did not run for 78% of the time
+                        m2 is slow: a write has been waiting for its disk for 12.3 s
+                        m2 is sick: it says\\nmuch much much much much much much much much much much
+                          much much much more
+                        m3 runs an older program, which tells only its requests
+                        """);
+        assertThat(script.run("top", "--once", "-w", "table")).isZero();
+        assertThat(script.out().lines()).allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
+    void a_list_that_is_cut_says_so() {
+        admin.response = TOP.toBuilder().addCut("keys").build();
+
+        assertThat(script.run("top", "--once")).isZero();
+        assertThat(script.out()).contains("KEY (there are more)\n", "PREFIX\n", "CLIENT\n");
+
+        assertThat(script.run("top", "--space", "--limit=1")).isZero();
+        assertThat(script.out()).contains("PREFIX (there are more)\n");
+    }
+
+    @Test
     void json_has_the_fields_of_the_http_interface() {
         assertThat(script.run("top", "--once", "-w", "json")).isZero();
 
         assertThat(script.out())
                 .hasLineCount(1)
-                .contains("{\"id\":\"2\",\"name\":\"m2\",\"state\":\"unsupported\"}")
+                .contains(
+                        "{\"id\":\"2\",\"name\":\"m2\",\"state\":\"unsupported\",\"leader\":false}")
+                .contains(
+                        "\"vitals\":{\"latencyMillis\":1024,\"syncMillis\":2,\"diskWaitMillis\":0,")
+                .contains("\"troubles\":[],\"cause\":\"none\"}", "\"cut\":[]")
                 .contains("{\"key\":\"/jobs/\\u001b[2J\\n\",\"range\":false,")
                 .contains(
                         "{\"user\":\"alice\",\"address\":\"10.0.0.7:2\",\"api\":\"rest\",\"load\":"

@@ -73,7 +73,9 @@ public final class DurationHistogram implements LongConsumer {
         for (int i = 0; i < Math.min(buckets.length, counts.length - 1); i++) {
             counts[i] += (long) buckets[i].count();
         }
-        counts[counts.length - 1] += snapshot.count();
+        // A duration that is being recorded may be in its class already, and not yet in the count.
+        counts[counts.length - 1] +=
+                Math.max(snapshot.count(), (long) buckets[buckets.length - 1].count());
     }
 
     @Override

@@ -55,28 +55,14 @@ public final class FigureSampler implements Supplier<Sample> {
         return sample;
     }
 
-    /** For histograms whose bounds double from one millisecond on. */
+    /** Tells what 99 % of the durations since its last call did not exceed. */
     static final class Quantile {
-        private static final int BOUNDS = DurationHistogram.Buckets.MILLIS.bounds().size();
+        private DurationCounts before = new DurationCounts(List.of());
 
-        private long[] before = new long[BOUNDS + 1];
-
-        /**
-         * The bound in milliseconds that 99 % of the new durations did not exceed; null if there
-         * are none. Durations beyond the last bound count as twice as much.
-         */
         @Nullable Integer next(Iterable<DurationHistogram> histograms) {
-            long[] old = before;
-            before = new long[BOUNDS + 1];
-            for (DurationHistogram histogram : histograms) {
-                histogram.addCountsTo(before);
-            }
-            long all = before[BOUNDS] - old[BOUNDS];
-            int bound = 0;
-            while (bound < BOUNDS && before[bound] - old[bound] < QUANTILE * all) {
-                bound++;
-            }
-            return all > 0 ? 1 << bound : null;
+            DurationCounts old = before;
+            before = new DurationCounts(histograms);
+            return before.quantileSince(old, QUANTILE);
         }
     }
 }

@@ -4,6 +4,7 @@ import io.metastore.app.metrics.DurationHistogram.Buckets;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** The durations that are measured in this member. Any thread. */
 public final class NodeHistograms {
@@ -17,6 +18,7 @@ public final class NodeHistograms {
     private final DurationHistogram backendDefragment;
     private final DurationHistogram hash;
     private final DurationHistogram hashRevision;
+    private final DurationHistogram httpRequests;
 
     // As many as there are kinds of operations, twice.
     private final Map<Outcome, DurationHistogram> requests = new ConcurrentHashMap<>();
@@ -52,6 +54,10 @@ public final class NodeHistograms {
                 seconds(
                         "etcd_mvcc_hash_rev_duration_seconds",
                         "Duration of hashing the history up to a revision.");
+        httpRequests =
+                plain(
+                        "metastore_http_data_request_duration_seconds",
+                        "Duration of REST requests for keys and leases that are not meant to wait.");
     }
 
     public DurationHistogram hash() {
@@ -102,9 +108,14 @@ public final class NodeHistograms {
                                 String.valueOf(outcome.success())));
     }
 
-    /** Those of all operations, successful or not. */
+    /** The same for the REST interface. */
+    public DurationHistogram httpRequests() {
+        return httpRequests;
+    }
+
+    /** Those of all interfaces and operations, successful or not. */
     Iterable<DurationHistogram> requests() {
-        return requests.values();
+        return Stream.concat(requests.values().stream(), Stream.of(httpRequests)).toList();
     }
 
     private DurationHistogram seconds(String name, String help) {

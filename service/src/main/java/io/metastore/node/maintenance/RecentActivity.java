@@ -25,8 +25,8 @@ public final class RecentActivity {
     /**
      * The figures of the time since the sample before.
      *
-     * @param responseMillis what 99 % of the gRPC requests for keys and leases did not exceed; null
-     *     if there were none
+     * @param responseMillis what 99 % of the requests for keys and leases did not exceed; null if
+     *     there were none
      * @param syncMillis the same for writing the log to the disk
      */
     public record Sample(

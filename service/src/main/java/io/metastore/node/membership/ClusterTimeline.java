@@ -9,16 +9,34 @@ import io.metastore.node.access.Caller;
 import io.metastore.peer.TimelineEvent;
 import io.metastore.peer.TimelineResponse;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What has happened to the cluster, from the timelines of all members that respond. One member
  * alone would know neither what came before its start nor the backups of the others. Any thread.
  */
 public final class ClusterTimeline {
+    /**
+     * The timelines of all members as one.
+     *
+     * @param events the newest first
+     * @param missing the members that are down or run an older program
+     * @param cut the kinds of which a member has as many as it keeps, so that older ones may be
+     *     lost
+     */
+    public record Joined(List<SeenEvent> events, List<String> missing, List<String> cut) {}
+
+    /** The timeline is null if the member has not told it. */
+    record Told(String member, @Nullable TimelineResponse timeline) {}
+
     private final Timeline timeline;
     private final ClusterView cluster;
     private final PeerHealth health;
@@ -33,14 +51,14 @@ public final class ClusterTimeline {
     }
 
     /**
-     * The events, the newest first. They name no key and no client, so everybody who may see the
-     * status may see them. Needs no leader.
+     * The events name no key and no client, so everybody who may see the status may see them. Needs
+     * no leader.
      */
-    public CompletionStage<List<SeenEvent>> read(Caller caller) {
+    public CompletionStage<Joined> read(Caller caller) {
         return caller.permitted(
                 StatusRequest.getDefaultInstance(),
                 PermissionCheck::signedIn,
-                () -> collect().thenApplyAsync(SeenEvent::merge, caller.executor()));
+                () -> collect().thenApplyAsync(ClusterTimeline::join, caller.executor()));
     }
 
     /** What this member tells the others. */
@@ -63,30 +81,49 @@ public final class ClusterTimeline {
         return event.removeFacts(LogLine.EVENT).build();
     }
 
-    private CompletionStage<List<SeenEvent>> collect() {
-        CompletionStage<List<SeenEvent>> all = CompletableFuture.completedStage(new ArrayList<>());
+    private CompletionStage<List<Told>> collect() {
+        CompletionStage<List<Told>> all = CompletableFuture.completedStage(new ArrayList<>());
         for (Member member : cluster.members()) {
-            all =
-                    all.thenCombine(
-                            timelineOf(member.getID()),
-                            (events, told) -> add(events, told, member.getName()));
+            all = all.thenCombine(timelineOf(member), ClusterTimeline::add);
         }
         return all;
     }
 
-    private static List<SeenEvent> add(List<SeenEvent> events, TimelineResponse told, String name) {
-        told.getEventsList().forEach(event -> events.add(SeenEvent.of(event, name)));
-        return events;
+    private static List<Told> add(List<Told> all, Told one) {
+        all.add(one);
+        return all;
     }
 
-    /** Empty for a member that is down or runs an older program. */
-    private CompletionStage<TimelineResponse> timelineOf(long id) {
+    private CompletionStage<Told> timelineOf(Member member) {
+        long id = member.getID();
+        String name = member.getName();
         if (id == cluster.self()) {
-            return CompletableFuture.completedStage(own());
+            return CompletableFuture.completedStage(new Told(name, own()));
         }
-        TimelineResponse none = TimelineResponse.getDefaultInstance();
         return health.isActive(id)
-                ? requests.timeline(id).exceptionally(failure -> none)
-                : CompletableFuture.completedStage(none);
+                ? requests.timeline(id).handle((timeline, failure) -> new Told(name, timeline))
+                : CompletableFuture.completedStage(new Told(name, null));
+    }
+
+    static Joined join(List<Told> all) {
+        List<SeenEvent> events = new ArrayList<>();
+        Set<String> missing = new TreeSet<>();
+        Set<String> cut = new TreeSet<>();
+        for (Told told : all) {
+            if (told.timeline() != null) {
+                Map<String, Integer> counts = new HashMap<>();
+                for (TimelineEvent event : told.timeline().getEventsList()) {
+                    events.add(SeenEvent.of(event, told.member()));
+                    if (counts.merge(event.getKind(), 1, Integer::sum)
+                            >= Timeline.EVENTS_PER_KIND_MAX) {
+                        cut.add(event.getKind());
+                    }
+                }
+            } else if (!told.member().isEmpty()) {
+                // A member without a name has never started.
+                missing.add(told.member());
+            }
+        }
+        return new Joined(SeenEvent.merge(events), List.copyOf(missing), List.copyOf(cut));
     }
 }

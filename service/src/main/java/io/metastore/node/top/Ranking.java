@@ -4,6 +4,7 @@ import io.metastore.api.admin.Load;
 import io.metastore.api.admin.TopRequest.Order;
 import io.metastore.api.admin.TopResponse;
 import io.metastore.api.admin.TopRow;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ final class Ranking {
     private final Order order;
     private final int limit;
     private final Load total;
+    private final List<String> cut = new ArrayList<>();
 
     private Ranking(List<TopResponse> results, Order order, int limit) {
         this.results = results;
@@ -31,19 +33,23 @@ final class Ranking {
         var ranking = new Ranking(results, order, limit);
         return TopResponse.newBuilder()
                 .setTotal(ranking.total)
-                .addAllClients(ranking.busiest(TopResponse::getClientsList))
-                .addAllConnections(ranking.busiest(TopResponse::getConnectionsList))
-                .addAllPrefixes(ranking.busiest(TopResponse::getPrefixesList))
-                .addAllKeys(ranking.busiest(TopResponse::getKeysList))
+                .addAllClients(ranking.busiest("clients", TopResponse::getClientsList))
+                .addAllConnections(ranking.busiest("connections", TopResponse::getConnectionsList))
+                .addAllPrefixes(ranking.busiest("prefixes", TopResponse::getPrefixesList))
+                .addAllKeys(ranking.busiest("keys", TopResponse::getKeysList))
+                .addAllCut(ranking.cut)
                 .setApproximate(results.stream().anyMatch(TopResponse::getApproximate));
     }
 
-    private List<TopRow> busiest(Function<TopResponse, List<TopRow>> list) {
+    private List<TopRow> busiest(String name, Function<TopResponse, List<TopRow>> list) {
         Map<TopRow, Load> byName = new LinkedHashMap<>();
         for (TopResponse result : results) {
             for (TopRow row : list.apply(result)) {
                 byName.merge(row.toBuilder().clearLoad().build(), row.getLoad(), Ranking::sum);
             }
+        }
+        if (byName.size() > limit) {
+            cut.add(name);
         }
         Comparator<Load> ascending =
                 Comparator.comparingDouble(this::weight)

@@ -94,6 +94,7 @@ public final class SpaceService {
         return all.toBuilder()
                 .clearPrefixes()
                 .addAllPrefixes(all.getPrefixesList().stream().limit(limit).toList())
+                .setCut(all.getCut() || all.getPrefixesCount() > limit)
                 .build();
     }
 

@@ -62,6 +62,7 @@ final class SpaceSums {
                 .setReadBytes(scan.readBytes())
                 .setTotal(space(total))
                 .addAllPrefixes(rows.subList(0, Math.min(rows.size(), TopLimits.ROWS_MAX)))
+                .setCut(rows.size() > TopLimits.ROWS_MAX)
                 .setApproximate(groups.isApproximate() || scan.isOvertaken())
                 .build();
     }

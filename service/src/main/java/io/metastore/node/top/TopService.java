@@ -5,6 +5,7 @@ import io.metastore.api.admin.MemberLoad;
 import io.metastore.api.admin.MemberLoad.State;
 import io.metastore.api.admin.TopRequest;
 import io.metastore.api.admin.TopResponse;
+import io.metastore.api.admin.Vitals;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.node.access.Caller;
@@ -14,18 +15,32 @@ import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.traffic.Measurement;
 import io.metastore.node.traffic.Traffic;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Lets all members count their traffic for an interval, and adds up what they report. It needs
- * neither a leader nor a majority. Any thread.
+ * Lets all members count their traffic and watch themselves for an interval, and adds up what they
+ * report. It needs neither a leader nor a majority. Any thread.
  */
 public final class TopService {
+    /** Tells how this member is. It must not wait for the disk. */
+    public interface VitalsMeter {
+        /** Returns what tells the vitals from now until it is called. */
+        Supplier<Vitals> begin();
+    }
+
+    /** The reserve ends a measurement if the usual thread is blocked, so the member can say why. */
+    public record Timers(TaskScheduler usual, TaskScheduler reserve) {}
+
+    static final long RESERVE_MILLIS = 500;
+
     /** The time that another member has beyond the interval. */
     private static final long RESPONSE_MILLIS_MAX = 2_000;
 
@@ -35,15 +50,32 @@ public final class TopService {
     private final Traffic traffic;
     private final ClusterView cluster;
     private final PeerRequestSender peers;
+    private final LongSupplier leader;
     private final TaskScheduler timer;
+    private final TaskScheduler reserve;
     private final LongAdder rejected = new LongAdder();
+    private volatile VitalsMeter vitals = () -> Vitals::getDefaultInstance;
 
+    /**
+     * @param leader returns the id of the leader, or 0
+     */
     public TopService(
-            Traffic traffic, ClusterView cluster, PeerRequestSender peers, TaskScheduler timer) {
+            Traffic traffic,
+            ClusterView cluster,
+            PeerRequestSender peers,
+            LongSupplier leader,
+            Timers timers) {
         this.traffic = traffic;
         this.cluster = cluster;
         this.peers = peers;
-        this.timer = timer;
+        this.leader = leader;
+        this.timer = timers.usual();
+        this.reserve = timers.reserve();
+    }
+
+    /** The meter comes from outside, because the node knows neither its process nor its calls. */
+    public void measureVitalsWith(VitalsMeter meter) {
+        vitals = meter;
     }
 
     /**
@@ -101,14 +133,17 @@ public final class TopService {
                 .toCompletableFuture();
     }
 
-    private static List<MemberLoad> named(List<Member> members, List<TopResponse> reports) {
+    private List<MemberLoad> named(List<Member> members, List<TopResponse> reports) {
+        long leaderId = leader.getAsLong();
         return IntStream.range(0, members.size())
                 .mapToObj(
                         i ->
                                 reports.get(i).getMembers(0).toBuilder()
                                         .setId(members.get(i).getID())
                                         .setName(members.get(i).getName())
+                                        .setLeader(members.get(i).getID() == leaderId)
                                         .build())
+                .sorted(Comparator.comparing(MemberLoad::getName))
                 .toList();
     }
 
@@ -120,22 +155,24 @@ public final class TopService {
             return Optional.empty();
         }
         long startNanos = timer.nanoTime();
+        Supplier<Vitals> since = vitals.begin();
         var over = new CompletableFuture<Measurement>();
         timer.after(millis, () -> over.complete(begun.get()));
-        return Optional.of(over.thenApply(measurement -> end(measurement, request, startNanos)));
+        reserve.after(millis + RESERVE_MILLIS, () -> over.complete(begun.get()));
+        return Optional.of(
+                over.thenApply(measurement -> end(measurement, since, request, startNanos)));
     }
 
-    private TopResponse end(Measurement measurement, TopRequest request, long startNanos) {
+    private TopResponse end(
+            Measurement measurement, Supplier<Vitals> since, TopRequest request, long startNanos) {
         traffic.end(measurement);
         // The timer of a busy member is late.
         TopResponse all = measurement.result((timer.nanoTime() - startNanos) / 1e9);
-        boolean cut =
-                IntStream.of(all.getConnectionsCount(), all.getKeysCount())
-                        .anyMatch(rows -> rows > REPORTED_ROWS_MAX);
-        return Ranking.of(List.of(all), request.getOrder(), REPORTED_ROWS_MAX)
-                .setApproximate(all.getApproximate() || cut)
-                .addMembers(MemberLoad.newBuilder().setState(State.COUNTED).setLoad(all.getTotal()))
-                .build();
+        var own = MemberLoad.newBuilder().setState(State.COUNTED).setLoad(all.getTotal());
+        TopResponse.Builder report =
+                Ranking.of(List.of(all), request.getOrder(), REPORTED_ROWS_MAX)
+                        .addMembers(own.setVitals(since.get()));
+        return report.setApproximate(all.getApproximate() || report.getCutCount() > 0).build();
     }
 
     private static TopResponse only(State state) {

@@ -9,7 +9,6 @@ import io.metastore.node.Node;
 import io.metastore.node.maintenance.RecentActivity;
 import io.metastore.node.membership.SeenEvent;
 import io.metastore.rest.exchange.Call;
-import io.metastore.rest.resource.Items;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -35,6 +34,12 @@ public final class RecentResource {
             @Schema(description = "The values of the message, named as in the log's JSON format.")
                     Map<String, String> facts,
             @Schema(description = "The names of the members that saw it.") List<String> seenBy) {}
+
+    public record ClusterEvents(
+            List<ClusterEvent> items,
+            @Schema(description = "The members that have not told their events.")
+                    List<String> missing,
+            @Schema(description = "The kinds whose older events may be lost.") List<String> cut) {}
 
     public record Figures(
             String member,
@@ -69,10 +74,15 @@ public final class RecentResource {
             description =
                     "From all members that respond. Each keeps the last 50 events of each kind"
                             + " since its start.")
-    public Uni<Items<ClusterEvent>> listRecentEvents(@Context Call call) {
+    public Uni<ClusterEvents> listRecentEvents(@Context Call call) {
         node.services().recent().noteEvents();
         return uni(node.membership().timeline().read(call.caller()))
-                .map(events -> Items.all(events.stream().map(RecentResource::event)));
+                .map(
+                        all ->
+                                new ClusterEvents(
+                                        all.events().stream().map(RecentResource::event).toList(),
+                                        all.missing(),
+                                        all.cut()));
     }
 
     @GET

@@ -11,6 +11,7 @@ import io.metastore.api.admin.Space;
 import io.metastore.api.admin.SpaceResponse;
 import io.metastore.api.admin.TopResponse;
 import io.metastore.api.admin.TopRow;
+import io.metastore.api.admin.Vitals;
 import io.metastore.input.Ids;
 import java.util.Base64;
 import java.util.List;
@@ -31,7 +32,9 @@ public final class TopJson {
             List<TopClient> clients,
             List<TopClient> connections,
             List<TopPrefix> prefixes,
-            List<TopKey> keys) {}
+            List<TopKey> keys,
+            @Schema(description = "The lists that have more rows than the limit.")
+                    List<String> cut) {}
 
     @Schema(description = "Per second. Writes are among the requests.")
     public record TopLoad(double requests, double writes, double bytes, double events) {}
@@ -41,7 +44,29 @@ public final class TopJson {
             String id,
             String name,
             @Schema(enumeration = {"counted", "unreachable", "unsupported", "busy"}) String state,
-            @Nullable TopLoad load) {}
+            boolean leader,
+            @Nullable TopLoad load,
+            @Nullable TopVitals vitals) {}
+
+    @JsonInclude(NON_NULL)
+    @Schema(
+            description =
+                    "How a member was; missing for older programs. Latency and sync are upper bounds"
+                            + " for 99 %, missing if none has ended; 16384 stands for more than 8192.")
+    public record TopVitals(
+            @Nullable Integer latencyMillis,
+            @Nullable Integer syncMillis,
+            @Schema(description = "How long its oldest unfinished write to the log has waited.")
+                    long diskWaitMillis,
+            double pausedPercent,
+            @Schema(description = "100 is one core.") double cpuPercent,
+            long heapBytes,
+            long heapBytesMax,
+            @Schema(description = "Why it cannot do its work, in words.") List<String> troubles,
+            @Schema(
+                            description =
+                                    "What makes it slow by itself: none, paused or disk. More may be added.")
+                    String cause) {}
 
     @JsonInclude(NON_NULL)
     @Schema(description = "Only a connection has a port and an interface.")
@@ -61,7 +86,8 @@ public final class TopJson {
             long revision,
             long readBytes,
             TopSize total,
-            List<TopPrefixSize> prefixes) {}
+            List<TopPrefixSize> prefixes,
+            @Schema(description = "Whether there are more prefixes than the limit.") boolean cut) {}
 
     @Schema(description = "Live keys, and the superseded versions and deletions of the history.")
     public record TopSize(long keys, long liveBytes, long versions, long historyBytes) {}
@@ -81,7 +107,8 @@ public final class TopJson {
                 top.getClientsList().stream().map(TopJson::client).toList(),
                 top.getConnectionsList().stream().map(TopJson::client).toList(),
                 top.getPrefixesList().stream().map(TopJson::prefix).toList(),
-                top.getKeysList().stream().map(TopJson::key).toList());
+                top.getKeysList().stream().map(TopJson::key).toList(),
+                top.getCutList());
     }
 
     static TopSpace of(SpaceResponse space) {
@@ -91,7 +118,8 @@ public final class TopJson {
                 space.getRevision(),
                 space.getReadBytes(),
                 size(space.getTotal()),
-                space.getPrefixesList().stream().map(TopJson::prefixSize).toList());
+                space.getPrefixesList().stream().map(TopJson::prefixSize).toList(),
+                space.getCut());
     }
 
     private static TopMember member(MemberLoad member) {
@@ -99,7 +127,22 @@ public final class TopJson {
                 Ids.text(member.getId()),
                 member.getName(),
                 member.getState().name().toLowerCase(Locale.ROOT),
-                member.hasLoad() ? load(member.getLoad()) : null);
+                member.getLeader(),
+                member.hasLoad() ? load(member.getLoad()) : null,
+                member.hasVitals() ? vitals(member.getVitals()) : null);
+    }
+
+    private static TopVitals vitals(Vitals vitals) {
+        return new TopVitals(
+                vitals.hasLatencyMillis() ? vitals.getLatencyMillis() : null,
+                vitals.hasSyncMillis() ? vitals.getSyncMillis() : null,
+                vitals.getDiskWaitMillis(),
+                rounded(vitals.getPausedPercent()),
+                rounded(vitals.getCpuPercent()),
+                vitals.getHeapBytes(),
+                vitals.getHeapBytesMax(),
+                vitals.getTroublesList(),
+                vitals.getCause().name().toLowerCase(Locale.ROOT));
     }
 
     private static TopClient client(TopRow row) {

@@ -40,7 +40,7 @@ public final class TopResource {
 
     @GET
     @Operation(
-            summary = "The busiest clients, prefixes and keys of the cluster.",
+            summary = "The busiest clients, prefixes and keys, and how each member is.",
             description =
                     "All members count for the interval, and then the response comes. Figures are"
                             + " per second. Only for the role root.")

@@ -11,9 +11,11 @@ import io.metastore.api.admin.MemberLoad;
 import io.metastore.api.admin.MemberLoad.State;
 import io.metastore.api.admin.TopRequest;
 import io.metastore.api.admin.TopResponse;
+import io.metastore.api.admin.Vitals;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.member.Identity;
+import io.metastore.node.ManualTimer;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterView;
@@ -38,6 +40,7 @@ final class TopServiceTest {
                     + " the request";
 
     private final ReplicaFixture member = new ReplicaFixture(1);
+    private final ManualTimer reserve = new ManualTimer();
     private final Traffic own = new Traffic();
     private final Traffic other = new Traffic();
     private final TopService first = service(1, own);
@@ -62,7 +65,8 @@ final class TopServiceTest {
                 traffic,
                 new ClusterView(new Identity(9, self, "", List.of(), members), member.members),
                 new PeerRequestSender(member.consensus),
-                member.timer.scheduler());
+                () -> 3,
+                new TopService.Timers(member.timer.scheduler(), reserve.scheduler()));
     }
 
     private CompletableFuture<TopResponse> ask(TopRequest request) {
@@ -101,6 +105,47 @@ final class TopServiceTest {
                         tuple("m2", State.COUNTED),
                         tuple("m3", State.UNSUPPORTED),
                         tuple("m4", State.UNREACHABLE));
+    }
+
+    @Test
+    void each_member_tells_its_own_vitals_and_the_leader_is_marked_even_if_it_does_not() {
+        first.measureVitalsWith(() -> Vitals.newBuilder().setLatencyMillis(1024)::build);
+        second.measureVitalsWith(() -> Vitals.newBuilder().setPausedPercent(78)::build);
+        var answer = ask(REQUEST);
+        member.timer.passMillis(2_000);
+
+        assertThat(answer.join().getMembersList())
+                .extracting(
+                        MemberLoad::hasVitals,
+                        one -> one.getVitals().getLatencyMillis(),
+                        one -> one.getVitals().getPausedPercent(),
+                        MemberLoad::getLeader)
+                .containsExactly(
+                        tuple(true, 1024, 0.0, false),
+                        tuple(true, 0, 78.0, false),
+                        tuple(false, 0, 0.0, true),
+                        tuple(false, 0, 0.0, false));
+    }
+
+    @Test
+    void the_lists_that_have_more_rows_than_the_limit_are_named() {
+        var answer = ask(REQUEST);
+        put(own, "a/1", 1, 1);
+        put(own, "a/2", 1, 1);
+        put(other, "b/1", 1, 1);
+        member.timer.passMillis(2_000);
+
+        assertThat(answer.join().getCutList()).containsExactly("keys");
+    }
+
+    @Test
+    void members_whose_timers_are_blocked_still_respond() {
+        var answer = ask(REQUEST);
+
+        reserve.passMillis(2_000 + TopService.RESERVE_MILLIS);
+
+        assertThat(answer).isCompleted();
+        assertThat(own.isMeasured()).isFalse();
     }
 
     @Test

@@ -70,6 +70,21 @@ final class TopResourceTest {
     }
 
     @Test
+    void the_space_says_when_there_are_more_prefixes_than_the_limit() throws Exception {
+        REST.put("/kv/cut/a/1", "1");
+        REST.put("/kv/cut/b/1", "1");
+
+        for (int limit : List.of(1, 2)) {
+            JsonNode space;
+            do {
+                space = json(REST.get("/api/v1/top/space?prefix=cut/&limit=" + limit)).get("data");
+            } while (!space.get("complete").asBoolean());
+
+            assertThat(space.get("cut").asBoolean()).isEqualTo(limit == 1);
+        }
+    }
+
+    @Test
     void a_wrong_parameter_is_named() throws Exception {
         for (String query : List.of("interval=0", "interval=2m", "limit=101", "sort=size")) {
             HttpResponse<String> response = REST.get("/api/v1/top?" + query);

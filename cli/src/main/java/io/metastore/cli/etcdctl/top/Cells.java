@@ -9,6 +9,9 @@ import java.util.Locale;
 final class Cells {
     static final String APPROXIMATE = "There were many names, so small figures may be too low.";
 
+    /** Behind the heading of a list that is cut. */
+    static final String MORE = " (there are more)";
+
     private Cells() {}
 
     static String line(List<String> row) {

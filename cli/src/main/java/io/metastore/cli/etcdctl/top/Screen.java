@@ -3,6 +3,7 @@ package io.metastore.cli.etcdctl.top;
 import io.metastore.cli.etcdctl.flags.Terminal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
@@ -15,6 +16,9 @@ import java.util.regex.Pattern;
 record Screen(int rows, int columns) {
     private static final Screen USUAL = new Screen(24, 80);
     private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3}) ([1-9]\\d{0,3})");
+
+    /** A line that is too long keeps one such part of the width for its end. */
+    private static final int TAIL_PARTS = 5;
 
     private static final String HOME = "\u001b[H";
     private static final String ERASE_REST_OF_LINE = "\u001b[K";
@@ -43,15 +47,29 @@ record Screen(int rows, int columns) {
     void show(IntFunction<List<String>> view, Terminal terminal) {
         var text = new StringBuilder(HOME);
         // The last row is for the cursor.
-        view.apply(rows - 1).stream()
-                .limit(rows - 1)
-                .forEach(line -> text.append(cut(line)).append(ERASE_REST_OF_LINE).append('\n'));
+        fitted(view.apply(rows - 1))
+                .forEach(line -> text.append(line).append(ERASE_REST_OF_LINE).append('\n'));
         terminal.print(text.append(ERASE_BELOW).toString().getBytes(StandardCharsets.UTF_8));
     }
 
+    List<String> fitted(List<String> lines) {
+        List<String> shown = lines;
+        if (lines.size() >= rows) {
+            shown = new ArrayList<>(lines.subList(0, Math.max(0, rows - 2)));
+            shown.add("… the rest needs a larger terminal, or --once");
+        }
+        return shown.stream().map(this::cut).toList();
+    }
+
+    /** Names often differ only in their ends, so the gap is before that. */
     private String cut(String line) {
-        return line.codePointCount(0, line.length()) < columns
-                ? line
-                : line.substring(0, line.offsetByCodePoints(0, Math.max(0, columns - 2))) + "…";
+        if (line.codePointCount(0, line.length()) < columns) {
+            return line;
+        }
+        int tail = columns / TAIL_PARTS;
+        int head = Math.max(0, columns - 2 - tail);
+        return line.substring(0, line.offsetByCodePoints(0, head))
+                + "…"
+                + line.substring(line.offsetByCodePoints(line.length(), -tail));
     }
 }

@@ -29,7 +29,13 @@ record SpaceAnswer(SpaceResponse message) implements Answer {
     @Override
     public List<List<String>> table() {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("KEYS", "LIVE", "VERSIONS", "HISTORY", "PREFIX"));
+        rows.add(
+                List.of(
+                        "KEYS",
+                        "LIVE",
+                        "VERSIONS",
+                        "HISTORY",
+                        message.getCut() ? "PREFIX" + Cells.MORE : "PREFIX"));
         for (PrefixSpace row : message.getPrefixesList()) {
             rows.add(row(row.getSpace(), Cells.prefix(row.getPrefix())));
         }
@@ -61,6 +67,7 @@ record SpaceAnswer(SpaceResponse message) implements Answer {
         fields.put("total", fields(message.getTotal()));
         fields.put(
                 "prefixes", message.getPrefixesList().stream().map(SpaceAnswer::prefix).toList());
+        fields.put("cut", message.getCut());
         return GoJson.readableLine(fields);
     }
 

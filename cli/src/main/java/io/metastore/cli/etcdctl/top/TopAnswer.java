@@ -4,6 +4,7 @@ import io.metastore.api.admin.Load;
 import io.metastore.api.admin.MemberLoad;
 import io.metastore.api.admin.TopResponse;
 import io.metastore.api.admin.TopRow;
+import io.metastore.api.admin.Vitals;
 import io.metastore.cli.etcdctl.output.Answer;
 import io.metastore.cli.etcdctl.output.GoJson;
 import io.metastore.cli.etcdctl.output.Lines;
@@ -42,6 +43,7 @@ record TopAnswer(TopResponse message) implements Answer {
                 message.getConnectionsList().stream().map(TopAnswer::client).toList());
         fields.put("prefixes", message.getPrefixesList().stream().map(TopAnswer::prefix).toList());
         fields.put("keys", message.getKeysList().stream().map(TopAnswer::key).toList());
+        fields.put("cut", message.getCutList());
         return GoJson.readableLine(fields);
     }
 
@@ -50,9 +52,31 @@ record TopAnswer(TopResponse message) implements Answer {
         fields.put("id", Long.toHexString(member.getId()));
         fields.put("name", member.getName());
         fields.put("state", member.getState().name().toLowerCase(Locale.ROOT));
+        fields.put("leader", member.getLeader());
         if (member.hasLoad()) {
             fields.put("load", load(member.getLoad()));
         }
+        if (member.hasVitals()) {
+            fields.put("vitals", vitals(member.getVitals()));
+        }
+        return fields;
+    }
+
+    private static Map<String, Object> vitals(Vitals vitals) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        if (vitals.hasLatencyMillis()) {
+            fields.put("latencyMillis", vitals.getLatencyMillis());
+        }
+        if (vitals.hasSyncMillis()) {
+            fields.put("syncMillis", vitals.getSyncMillis());
+        }
+        fields.put("diskWaitMillis", vitals.getDiskWaitMillis());
+        fields.put("pausedPercent", rounded(vitals.getPausedPercent()));
+        fields.put("cpuPercent", rounded(vitals.getCpuPercent()));
+        fields.put("heapBytes", vitals.getHeapBytes());
+        fields.put("heapBytesMax", vitals.getHeapBytesMax());
+        fields.put("troubles", vitals.getTroublesList());
+        fields.put("cause", vitals.getCause().name().toLowerCase(Locale.ROOT));
         return fields;
     }
 

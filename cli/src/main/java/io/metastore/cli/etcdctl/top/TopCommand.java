@@ -50,6 +50,8 @@ public final class TopCommand {
     private static final String DETAILS =
             """
             All members count for an interval, and only while somebody asks. The view is renewed until Ctrl-C.
+            For a member, LATENCY and SYNC are upper bounds for 99% of its requests and disk syncs. PAUSED is the
+            time in which its process did not run. SLOW marks a member that is the cause, not those that wait for it.
             First come the rows with the largest share of all requests, bytes or watch events. A key with * is
             a list, a deletion or a watch of a range. Keys of Kubernetes are grouped by resource.
             With a prefix or a key, it shows who uses those keys. With --client, it shows what that client does.
@@ -61,7 +63,7 @@ public final class TopCommand {
         return Command.of(
                         NAME,
                         "[prefix]",
-                        "Shows the busiest clients, prefixes and keys of the cluster.",
+                        "Shows how each member is, and the busiest clients, prefixes and keys.",
                         TopCommand::run)
                 .explained(DETAILS)
                 .with(

@@ -1,24 +1,29 @@
 package io.metastore.cli.etcdctl.top;
 
 import io.metastore.api.admin.Load;
-import io.metastore.api.admin.MemberLoad;
 import io.metastore.api.admin.TopResponse;
 import io.metastore.api.admin.TopRow;
 import io.metastore.cli.tool.ByteSize;
 import io.metastore.cli.tool.TextTable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A measurement for people. */
 record TopText(TopResponse top) {
     private static final int LISTS = 3;
-    private static final int CONNECTIONS_PER_CLIENT_MAX = 3;
+
+    /** As many words as fit into 80 columns, or one long word. */
+    private static final Pattern LINE = Pattern.compile("\\S.{0,76}(?= |$)|\\S+");
 
     /** The lists are shortened to fit into the height. */
     List<String> lines(int height) {
+        var members = new MemberRows(top.getMembersList());
         List<String> lines = new ArrayList<>(summary());
+        lines.add("");
+        lines.addAll(members.lines());
+        members.notes().forEach(note -> lines.addAll(wrapped(note)));
         // Each list also has an empty line and its headings.
         int rowsMax = Math.max(1, (height - lines.size()) / LISTS - 2);
         for (List<List<String>> list : lists(rowsMax)) {
@@ -29,42 +34,26 @@ record TopText(TopResponse top) {
     }
 
     String tables() {
+        var members = new MemberRows(top.getMembersList());
         var text = new StringBuilder(String.join("\n", summary())).append('\n');
+        text.append(TextTable.of(members.table(), false));
+        members.notes().forEach(note -> text.append(String.join("\n", wrapped(note))).append('\n'));
         lists(Integer.MAX_VALUE).forEach(list -> text.append(TextTable.of(list, false)));
         return text.toString();
     }
 
     private List<String> summary() {
-        List<String> lines = new ArrayList<>();
-        lines.add(
+        String total =
                 "Per second: %s requests, %s writes, %s, %s events"
-                        .formatted(row(top.getTotal(), "").toArray()));
-        lines.add(
-                top.getMembersList().stream()
-                        .filter(MemberLoad::hasLoad)
-                        .map(one -> name(one) + " " + Cells.number(one.getLoad().getRequests()))
-                        .collect(Collectors.joining(", ", "Requests by member: ", "")));
-        top.getMembersList().stream()
-                .filter(member -> !member.hasLoad())
-                .forEach(member -> lines.add("Not counted: " + name(member) + reason(member)));
-        if (top.getApproximate()) {
-            lines.add(Cells.APPROXIMATE);
-        }
-        return lines;
+                        .formatted(row(top.getTotal(), "").toArray());
+        return top.getApproximate() ? List.of(total, Cells.APPROXIMATE) : List.of(total);
     }
 
-    private static String name(MemberLoad member) {
-        return member.getName().isEmpty()
-                ? Long.toHexString(member.getId())
-                : Cells.name(member.getName());
-    }
-
-    private static String reason(MemberLoad member) {
-        return switch (member.getState()) {
-            case UNSUPPORTED -> " runs an older program";
-            case BUSY -> " runs too many measurements";
-            default -> " does not respond";
-        };
+    private static List<String> wrapped(String note) {
+        return LINE.matcher(note)
+                .results()
+                .map(line -> (line.start() > 0 ? "  " : "") + line.group())
+                .toList();
     }
 
     private List<List<List<String>>> lists(int rowsMax) {
@@ -72,15 +61,26 @@ record TopText(TopResponse top) {
                 top.getPrefixesList().stream()
                         .map(row -> row(row.getLoad(), Cells.prefix(row.getKey())));
         var keys = top.getKeysList().stream().map(row -> row(row.getLoad(), key(row)));
+        List<List<String>> clients = clients(rowsMax);
+        boolean moreClients = isCut("clients") || top.getClientsCount() > rowsMax;
+        boolean moreConnections =
+                isCut("connections") || clients.size() < clients(Integer.MAX_VALUE).size();
+        String client = moreConnections && !moreClients ? "CLIENT (not all connections)" : "CLIENT";
         return List.of(
-                list("CLIENT", clients(rowsMax).stream(), rowsMax),
-                list("PREFIX", prefixes, rowsMax),
-                list("KEY", keys, rowsMax));
+                list(client, clients, moreClients, rowsMax),
+                list("PREFIX", prefixes.toList(), isCut("prefixes"), rowsMax),
+                list("KEY", keys.toList(), isCut("keys"), rowsMax));
     }
 
-    private static List<List<String>> list(String name, Stream<List<String>> rows, int rowsMax) {
-        var headings = List.of("REQUESTS/S", "WRITES/S", "BYTES/S", "EVENTS/S", name);
-        return Stream.concat(Stream.of(headings), rows.limit(rowsMax)).toList();
+    private boolean isCut(String list) {
+        return top.getCutList().contains(list);
+    }
+
+    private static List<List<String>> list(
+            String name, List<List<String>> rows, boolean cut, int rowsMax) {
+        String title = cut || rows.size() > rowsMax ? name + Cells.MORE : name;
+        var headings = List.of("REQUESTS/S", "WRITES/S", "BYTES/S", "EVENTS/S", title);
+        return Stream.concat(Stream.of(headings), rows.stream().limit(rowsMax)).toList();
     }
 
     /** Connections stand below their client, as far as they take no room from other clients. */
@@ -96,7 +96,7 @@ record TopText(TopResponse top) {
                 continue;
             }
             rows.add(row(client.getLoad(), user + address(client)));
-            int shown = Math.min(connections.size(), Math.min(spare, CONNECTIONS_PER_CLIENT_MAX));
+            int shown = Math.min(connections.size(), spare);
             spare -= shown;
             connections
                     .subList(0, shown)
