@@ -35,6 +35,8 @@ public final class RecentResource {
                     Map<String, String> facts,
             @Schema(description = "The names of the members that saw it.") List<String> seenBy) {}
 
+    /** Generated clients know it by this name. */
+    @Schema(name = "ItemsClusterEvent")
     public record ClusterEvents(
             List<ClusterEvent> items,
             @Schema(description = "The members that have not told their events.")
