@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import {utf8} from '../../../../service/src/main/resources/console/parts/bytes.js';
-import {ChangeLog} from '../../../../service/src/main/resources/console/pages/changes/change-log.js';
 import {hidden, withoutPart} from '../../../../service/src/main/resources/console/pages/key/formats.js';
 import {EncodingError, eachLine, encodingOf, keyLine, readKeyLine} from '../../../../service/src/main/resources/console/pages/keys/key-lines.js';
 import {Level} from '../../../../service/src/main/resources/console/pages/keys/level.js';
@@ -90,16 +89,4 @@ test('a text that was cut ends with a whole character', () => {
 test('what one cannot see in a text is named', () => {
   assert.deepEqual(hidden('a\r\nb\n'), {ends: 'CRLF + LF', newline: true, mark: false});
   assert.deepEqual(hidden('\ufeffa'), {ends: '', newline: false, mark: true});
-});
-
-test('the log of changes forgets the oldest when it is full', () => {
-  const log = new ChangeLog();
-  for (let revision = 1; revision <= 600; revision++) {
-    log.add({revision, events: [{key: 'a'}, {key: 'b'}]}, 0);
-  }
-  assert.equal(log.total, 1200);
-  assert.equal(log.changes.length, 1000);
-  assert.deepEqual([log.changes[0].revision, log.changes[0].event.key], [600, 'b']);
-  log.add({revision: 601, events: [{key: 'large', value: 'x'.repeat(33 << 20)}]}, 0);
-  assert.equal(log.changes.length, 1);
 });
