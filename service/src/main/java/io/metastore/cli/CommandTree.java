@@ -7,8 +7,8 @@ import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.text.ExplainedFailure;
 import io.metastore.text.NearestName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -138,7 +138,7 @@ final class CommandTree {
             console.error(failure.getMessage());
             return ExitCode.USAGE;
         }
-        if (failure instanceof ToolFailure) {
+        if (failure instanceof ExplainedFailure) {
             console.error(failure.getMessage());
             return ExitCode.FAILURE;
         }

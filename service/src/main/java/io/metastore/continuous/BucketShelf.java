@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record BucketShelf(String url, ObjectStore store) implements Shelf {
     @Override
     public void list(String folder, Consumer<String> names) {
-        store.list(object(folder), names);
+        store.list(object(folder), "", (name, bytes) -> names.accept(name));
     }
 
     @Override

@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
-import java.util.function.Consumer;
+import java.util.Objects;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -165,15 +166,28 @@ public final class ObjectStore implements AutoCloseable {
         }
     }
 
-    /** Passes on the names of the objects in a folder, without the folder. */
-    public void list(ObjectLocation folder, Consumer<String> names) {
+    /**
+     * Passes on the names of the objects in a folder, without the folder, and their sizes.
+     *
+     * @param after only names that sort behind this one; empty for all
+     */
+    public void list(ObjectLocation folder, String after, ObjLongConsumer<String> names) {
         String prefix = folder.key() + "/";
-        var request = ListObjectsV2Request.builder().bucket(folder.bucket()).prefix(prefix);
+        var request =
+                ListObjectsV2Request.builder()
+                        .bucket(folder.bucket())
+                        .prefix(prefix)
+                        .startAfter(after.isEmpty() ? null : prefix + after);
         for (boolean more = true; more; ) {
             var page =
                     requests.send(
                             folder, "s3:ListBucket", () -> client.listObjectsV2(request.build()));
-            page.contents().forEach(one -> names.accept(one.key().substring(prefix.length())));
+            page.contents()
+                    .forEach(
+                            one ->
+                                    names.accept(
+                                            one.key().substring(prefix.length()),
+                                            Objects.requireNonNullElse(one.size(), 0L)));
             request.continuationToken(page.nextContinuationToken());
             more = page.nextContinuationToken() != null;
         }

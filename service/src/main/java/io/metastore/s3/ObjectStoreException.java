@@ -1,5 +1,6 @@
 package io.metastore.s3;
 
+import software.amazon.awssdk.services.s3.model.InvalidObjectStateException;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 
 /** A request to S3 failed. The message tells the user why and what to do. */
@@ -17,5 +18,10 @@ public final class ObjectStoreException extends RuntimeException {
     /** Whether the reason is that the object does not exist. */
     public boolean isMissing() {
         return getCause() instanceof NoSuchKeyException;
+    }
+
+    /** Whether the object is in a storage class from which it cannot be read at once. */
+    public boolean isArchived() {
+        return getCause() instanceof InvalidObjectStateException;
     }
 }

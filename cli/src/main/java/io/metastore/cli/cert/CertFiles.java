@@ -1,8 +1,8 @@
 package io.metastore.cli.cert;
 
-import io.metastore.cli.tool.Reasons;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.text.Reasons;
 import io.metastore.tls.Identity;
 import io.metastore.tls.KeyFiles;
 import io.metastore.tls.UnusableCertificateException;

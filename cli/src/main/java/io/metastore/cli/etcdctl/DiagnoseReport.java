@@ -6,7 +6,7 @@ import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Interaction;
 import io.metastore.cli.etcdctl.flags.Terminal;
-import io.metastore.cli.tool.Reasons;
+import io.metastore.text.Reasons;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
 package io.metastore.cli.tool;
 
+import io.metastore.text.ByteSize;
 import java.util.Locale;
 
 /**

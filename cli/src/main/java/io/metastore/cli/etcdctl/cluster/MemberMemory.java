@@ -1,7 +1,7 @@
 package io.metastore.cli.etcdctl.cluster;
 
 import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.tool.Reasons;
+import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.OptionalDouble;

@@ -4,7 +4,7 @@ import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.etcdctl.cluster.EndpointCommands.Report;
 import io.metastore.cli.etcdctl.output.Lines;
-import io.metastore.cli.tool.ByteSize;
+import io.metastore.text.ByteSize;
 import java.util.List;
 
 /** How the status of a member is shown. */

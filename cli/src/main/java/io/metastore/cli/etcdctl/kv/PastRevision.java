@@ -7,7 +7,7 @@ import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.command.RpcErrors;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.tool.Reasons;
+import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -16,7 +16,7 @@ import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
-import io.metastore.cli.tool.ByteSize;
+import io.metastore.text.ByteSize;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

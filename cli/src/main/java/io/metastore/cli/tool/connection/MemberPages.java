@@ -1,7 +1,7 @@
 package io.metastore.cli.tool.connection;
 
 import io.metastore.cli.tool.Endpoint;
-import io.metastore.cli.tool.Reasons;
+import io.metastore.text.Reasons;
 import io.netty.handler.ssl.JdkSslContext;
 import java.io.IOException;
 import java.io.InputStream;

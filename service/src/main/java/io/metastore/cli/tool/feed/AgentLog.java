@@ -1,8 +1,8 @@
 package io.metastore.cli.tool.feed;
 
 import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.Reasons;
 import io.metastore.log.ControlCharacters;
+import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,9 +1,9 @@
 package io.metastore.cli.tool.feed;
 
-import io.metastore.cli.tool.ByteSize;
 import io.metastore.cli.tool.Console;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
+import io.metastore.text.ByteSize;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** What an agent tells the world: its log, its metrics and whether it is ready. Any thread. */

@@ -2,9 +2,9 @@ package io.metastore.cli.tool.feed;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.metastore.cli.tool.Reasons;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

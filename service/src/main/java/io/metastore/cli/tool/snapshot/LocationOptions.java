@@ -1,6 +1,5 @@
 package io.metastore.cli.tool.snapshot;
 
-import io.metastore.cli.tool.Reasons;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.continuous.BackupKey;
@@ -10,6 +9,7 @@ import io.metastore.continuous.Location;
 import io.metastore.continuous.Shelf;
 import io.metastore.s3.ObjectLocation;
 import io.metastore.s3.ObjectStoreException;
+import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package io.metastore.cli.tool.snapshot;
 
-import io.metastore.cli.tool.Reasons;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.s3.ObjectStoreException;
+import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.UnaryOperator;

@@ -2,7 +2,6 @@ package io.metastore.cli.tool.snapshot;
 
 import io.metastore.backup.BackupReader;
 import io.metastore.backup.BackupStatus;
-import io.metastore.cli.tool.ByteSize;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.OutputOptions;
@@ -10,6 +9,7 @@ import io.metastore.cli.tool.ProgressOption;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.disk.DirectoryTree;
+import io.metastore.text.ByteSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package io.metastore.cli.tool.standby;
 
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
-import io.metastore.cli.tool.Reasons;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
@@ -12,6 +11,7 @@ import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.WorkDirectory;
+import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;

@@ -1,4 +1,4 @@
-package io.metastore.cli.tool;
+package io.metastore.text;
 
 import java.util.Locale;
 
