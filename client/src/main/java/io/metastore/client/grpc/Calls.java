@@ -5,7 +5,6 @@ import io.grpc.Channel;
 import io.grpc.Deadline;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
-import io.metastore.api.EtcdError;
 import io.metastore.client.kv.MetaStoreException;
 import io.metastore.client.recipe.Failures;
 import java.time.Duration;
@@ -13,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes calls that have one response. After a failure, a call is repeated at the next member if it
@@ -25,18 +23,15 @@ final class Calls {
 
     private final Channel channel;
     private final Duration timeout;
-    private final @Nullable SignIn signIn;
 
-    Calls(Channel channel, Duration timeout, @Nullable SignIn signIn) {
+    Calls(Channel channel, Duration timeout) {
         this.channel = channel;
         this.timeout = timeout;
-        this.signIn = signIn;
     }
 
     /** The options of all calls. Without a deadline, a call waits until a member can be reached. */
     CallOptions options() {
-        CallOptions options = CallOptions.DEFAULT.withWaitForReady();
-        return signIn == null ? options : options.withCallCredentials(signIn);
+        return CallOptions.DEFAULT.withWaitForReady();
     }
 
     /** Sends a request that does no harm if it is carried out twice. */
@@ -79,16 +74,9 @@ final class Calls {
                 .thenCompose(stage -> stage);
     }
 
-    private boolean mayRepeat(Throwable cause, boolean repeatable) {
-        if (!(cause instanceof MetaStoreException failure)) {
-            return false;
-        }
-        boolean outdated =
-                failure.is(EtcdError.INVALID_AUTH_TOKEN) || failure.is(EtcdError.AUTH_OLD_REVISION);
-        if (outdated && signIn != null) {
-            signIn.rejected();
-            return true;
-        }
-        return failure.isTemporary() && (repeatable || !failure.mayHaveHappened());
+    private static boolean mayRepeat(Throwable cause, boolean repeatable) {
+        return cause instanceof MetaStoreException failure
+                && failure.isTemporary()
+                && (repeatable || !failure.mayHaveHappened());
     }
 }

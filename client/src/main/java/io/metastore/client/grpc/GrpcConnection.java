@@ -1,6 +1,8 @@
 package io.metastore.client.grpc;
 
+import io.grpc.CallOptions;
 import io.grpc.ChannelCredentials;
+import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -31,6 +33,7 @@ import io.metastore.client.spi.WatchListener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -70,22 +73,11 @@ public final class GrpcConnection implements Connection {
         disconnect = own::shutdownNow;
         Metadata headers = new Metadata();
         headers.put(HAS_LEADER, "true");
-        channel =
-                ClientInterceptors.intercept(
-                        own, MetadataUtils.newAttachHeadersInterceptor(headers));
-        calls =
-                new Calls(
-                        channel,
-                        timeout,
-                        options.user()
-                                .map(
-                                        user ->
-                                                new SignIn(
-                                                        own,
-                                                        user,
-                                                        timeout.toNanos(),
-                                                        System::nanoTime))
-                                .orElse(null));
+        List<ClientInterceptor> rules = new ArrayList<>();
+        rules.add(MetadataUtils.newAttachHeadersInterceptor(headers));
+        options.user().ifPresent(user -> rules.add(new SignIn(own, () -> user, this::limited)));
+        channel = ClientInterceptors.intercept(own, rules);
+        calls = new Calls(channel, timeout);
     }
 
     /**
@@ -97,7 +89,11 @@ public final class GrpcConnection implements Connection {
         this.timeout = timeout;
         disconnect = () -> {};
         this.channel = channel;
-        calls = new Calls(channel, timeout, null);
+        calls = new Calls(channel, timeout);
+    }
+
+    private CallOptions limited() {
+        return calls.options().withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private static ChannelCredentials credentials(ConnectionOptions options) {
@@ -160,11 +156,7 @@ public final class GrpcConnection implements Connection {
         CompletableFuture<LeaseKeepAliveResponse> response = new CompletableFuture<>();
         StreamObserver<LeaseKeepAliveRequest> requests =
                 ClientCalls.asyncBidiStreamingCall(
-                        channel.newCall(
-                                LeaseGrpc.getLeaseKeepAliveMethod(),
-                                calls.options()
-                                        .withDeadlineAfter(
-                                                timeout.toNanos(), TimeUnit.NANOSECONDS)),
+                        channel.newCall(LeaseGrpc.getLeaseKeepAliveMethod(), limited()),
                         new FirstResponse<>(response));
         requests.onNext(LeaseKeepAliveRequest.newBuilder().setID(leaseId).build());
         requests.onCompleted();

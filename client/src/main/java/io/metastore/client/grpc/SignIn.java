@@ -3,7 +3,10 @@ package io.metastore.client.grpc;
 import io.grpc.CallCredentials;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.metastore.api.EtcdError;
@@ -16,67 +19,116 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Adds the token of a user to each call, and renews it before it expires. Any thread. */
-final class SignIn extends CallCredentials {
+/**
+ * Adds the token of a user to each call, and renews it before it expires. If a member rejects the
+ * token all the same, a call with one request is repeated with a new one. Any thread.
+ */
+public final class SignIn implements ClientInterceptor {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Channel channel;
-    private final ConnectionOptions.User user;
-    private final long timeoutNanos;
-    private final LongSupplier nanoTime;
+    private final Supplier<ConnectionOptions.User> user;
+    private final Supplier<CallOptions> options;
 
     // The following fields are guarded by this.
     private @Nullable CompletableFuture<String> current;
     private long renewNanos;
     private boolean renewing;
 
-    SignIn(Channel channel, ConnectionOptions.User user, long timeoutNanos, LongSupplier nanoTime) {
+    /**
+     * @param channel the connection to sign in on, without this interceptor
+     * @param user is asked each time, so a password may change
+     * @param options those of each request to sign in
+     */
+    public SignIn(
+            Channel channel, Supplier<ConnectionOptions.User> user, Supplier<CallOptions> options) {
         this.channel = channel;
         this.user = user;
-        this.timeoutNanos = timeoutNanos;
-        this.nanoTime = nanoTime;
+        this.options = options;
     }
 
     @Override
-    public void applyRequestMetadata(RequestInfo call, Executor executor, MetadataApplier applier) {
-        token().whenComplete(
-                        (token, failure) -> {
-                            if (failure != null) {
-                                applier.fail(status(Failures.cause(failure)));
-                                return;
-                            }
-                            Metadata headers = new Metadata();
-                            if (!token.isEmpty()) {
-                                headers.put(TOKEN, token);
-                            }
-                            applier.apply(headers);
-                        });
+    public <Q, A> ClientCall<Q, A> interceptCall(
+            MethodDescriptor<Q, A> method, CallOptions given, Channel next) {
+        if (!method.getType().clientSendsOneMessage()) {
+            return next.newCall(method, given.withCallCredentials(new Presented()));
+        }
+        return new RepeatedCall<>(
+                () -> {
+                    var token = new Presented();
+                    return new RepeatedCall.Attempt<>(
+                            next.newCall(method, given.withCallCredentials(token)),
+                            token::isRejectedBy);
+                });
+    }
+
+    /** The token of one call. */
+    private final class Presented extends CallCredentials {
+        private volatile @Nullable String sent;
+
+        @Override
+        public void applyRequestMetadata(
+                RequestInfo call, Executor executor, MetadataApplier applier) {
+            token().whenComplete(
+                            (token, failure) -> {
+                                if (failure != null) {
+                                    applier.fail(status(Failures.cause(failure)));
+                                    return;
+                                }
+                                sent = token;
+                                Metadata headers = new Metadata();
+                                if (!token.isEmpty()) {
+                                    headers.put(TOKEN, token);
+                                }
+                                applier.apply(headers);
+                            });
+        }
+
+        /** A token is outdated after a restart of the member, or a change of users. */
+        boolean isRejectedBy(Status status) {
+            String token = sent;
+            String reason = status.getDescription();
+            boolean rejected =
+                    token != null
+                            && (EtcdError.INVALID_AUTH_TOKEN.message().equals(reason)
+                                    || EtcdError.AUTH_OLD_REVISION.message().equals(reason)
+                                    || (token.isEmpty()
+                                            && EtcdError.USER_EMPTY.message().equals(reason)));
+            if (token != null && rejected) {
+                forget(token);
+            }
+            return rejected;
+        }
     }
 
     /** gRPC allows only a few codes here, and would hide the reason behind another one. */
     private static Status status(Throwable failure) {
+        Status status = Status.fromThrowable(failure);
+        if (status.getCode() == Status.Code.UNAVAILABLE) {
+            return status;
+        }
         boolean temporary = failure instanceof MetaStoreException e && e.isTemporary();
         return (temporary ? Status.UNAVAILABLE : Status.UNAUTHENTICATED)
                 .withDescription(failure.getMessage());
     }
 
-    /** The server has rejected the token, for example because it was restarted. */
-    synchronized void rejected() {
-        if (current != null && current.isDone()) {
+    private synchronized void forget(String token) {
+        if (current != null
+                && !current.isCompletedExceptionally()
+                && token.equals(current.getNow(null))) {
             current = null;
         }
     }
 
     /** The present token, or the next one if there is none. Empty if the server needs none. */
-    private synchronized CompletionStage<String> token() {
+    public synchronized CompletionStage<String> token() {
         if (current == null || current.isCompletedExceptionally()) {
             current = authenticate();
-        } else if (current.isDone() && !renewing && nanoTime.getAsLong() - renewNanos >= 0) {
+        } else if (current.isDone() && !renewing && System.nanoTime() - renewNanos >= 0) {
             renewing = true;
             authenticate().minimalCompletionStage().whenComplete(this::renewed);
         }
@@ -85,7 +137,7 @@ final class SignIn extends CallCredentials {
 
     /** Called before the token is used. */
     private synchronized String received(String token) {
-        renewNanos = nanoTime.getAsLong() + TokenLife.renewAfter(token).toNanos();
+        renewNanos = System.nanoTime() + TokenLife.renewAfter(token).toNanos();
         return token;
     }
 
@@ -97,16 +149,18 @@ final class SignIn extends CallCredentials {
     }
 
     private CompletableFuture<String> authenticate() {
+        ConnectionOptions.User known;
+        try {
+            known = user.get();
+        } catch (RuntimeException unreadable) {
+            return CompletableFuture.failedFuture(unreadable);
+        }
         CompletableFuture<AuthenticateResponse> response = new CompletableFuture<>();
         ClientCalls.asyncUnaryCall(
-                channel.newCall(
-                        AuthGrpc.getAuthenticateMethod(),
-                        CallOptions.DEFAULT
-                                .withWaitForReady()
-                                .withDeadlineAfter(timeoutNanos, TimeUnit.NANOSECONDS)),
+                channel.newCall(AuthGrpc.getAuthenticateMethod(), options.get()),
                 AuthenticateRequest.newBuilder()
-                        .setName(user.name())
-                        .setPassword(user.password())
+                        .setName(known.name())
+                        .setPassword(known.password())
                         .build(),
                 new FirstResponse<>(response));
         return response.thenApply(AuthenticateResponse::getToken)

@@ -24,7 +24,9 @@ final class TokenLife {
             Matcher expiry = EXPIRY.matcher(decoded(jwt.group(1)));
             if (expiry.find()) {
                 Instant end = Instant.ofEpochSecond(Long.parseLong(expiry.group(1)));
-                return Duration.between(Instant.now(), end).dividedBy(2);
+                Duration half = Duration.between(Instant.now(), end).dividedBy(2);
+                // With a clock that is ahead, each call would sign in again.
+                return half.isNegative() ? SIMPLE : half;
             }
         }
         return SIMPLE;

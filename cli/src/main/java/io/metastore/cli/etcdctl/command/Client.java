@@ -1,22 +1,24 @@
 package io.metastore.cli.etcdctl.command;
 
+import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
 import io.grpc.stub.MetadataUtils;
-import io.metastore.api.EtcdError;
-import io.metastore.api.etcdserverpb.AuthGrpc;
-import io.metastore.api.etcdserverpb.AuthenticateRequest;
 import io.metastore.cli.etcdctl.flags.Arguments;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.tool.connection.ClusterConnection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.client.MetaStore;
+import io.metastore.client.grpc.ConnectionOptions.User;
 import io.metastore.client.grpc.GrpcConnection;
+import io.metastore.client.grpc.SignIn;
 import java.time.Duration;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -45,11 +47,7 @@ public final class Client implements AutoCloseable {
         ClusterConnection connection = ClusterConnection.open(options);
         long timeoutMillis = options.commandTimeout().toMillis();
         try {
-            String token = token(connection.channel(), credentials, timeoutMillis);
-            Channel channel =
-                    token.isEmpty()
-                            ? connection.channel()
-                            : with(connection.channel(), TOKEN, token);
+            Channel channel = signedIn(connection.channel(), credentials, timeoutMillis);
             return new Client(connection, channel, timeoutMillis);
         } catch (RuntimeException e) {
             connection.close();
@@ -74,24 +72,27 @@ public final class Client implements AutoCloseable {
         }
     }
 
-    private static String token(Channel channel, Credentials credentials, long timeoutMillis) {
+    /** Signs in at once, because a wrong password has an exit code of its own. */
+    private static Channel signedIn(Channel channel, Credentials credentials, long timeoutMillis) {
         if (credentials.user().isEmpty() || credentials.password().isEmpty()) {
-            return credentials.token();
+            return credentials.token().isEmpty()
+                    ? channel
+                    : with(channel, TOKEN, credentials.token());
         }
-        AuthenticateRequest request =
-                AuthenticateRequest.newBuilder()
-                        .setName(credentials.user())
-                        .setPassword(credentials.password())
-                        .build();
+        var signIn =
+                new SignIn(
+                        channel,
+                        () -> new User(credentials.user(), credentials.password()),
+                        () ->
+                                CallOptions.DEFAULT
+                                        .withWaitForReady()
+                                        .withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS));
         try {
-            return limited(AuthGrpc.newBlockingStub(channel), timeoutMillis)
-                    .authenticate(request)
-                    .getToken();
-        } catch (StatusRuntimeException e) {
-            if (EtcdError.AUTH_NOT_ENABLED.message().equals(e.getStatus().getDescription())) {
-                return "";
-            }
-            throw new CommandFailure(ExitCodes.BAD_CONNECTION, RpcErrors.message(e), e);
+            var unused = signIn.token().toCompletableFuture().join();
+            return ClientInterceptors.intercept(channel, signIn);
+        } catch (CompletionException e) {
+            StatusRuntimeException cause = Status.fromThrowable(e).asRuntimeException();
+            throw new CommandFailure(ExitCodes.BAD_CONNECTION, RpcErrors.message(cause), cause);
         }
     }
 

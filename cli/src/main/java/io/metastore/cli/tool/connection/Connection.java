@@ -2,25 +2,24 @@ package io.metastore.cli.tool.connection;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.metastore.api.EtcdError;
-import io.metastore.api.etcdserverpb.AuthenticateRequest;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolFailure;
+import io.metastore.client.grpc.ConnectionOptions.User;
+import io.metastore.client.grpc.SignIn;
 import io.netty.channel.EventLoopGroup;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** A connection to a member. Explains its failures to users. */
 public final class Connection implements AutoCloseable {
@@ -35,6 +34,7 @@ public final class Connection implements AutoCloseable {
                     + " little, delete keys, or check the free space on the disk.";
 
     private static final long CLOSE_MILLIS_MAX = 1000;
+    private static final long SIGN_IN_SECONDS_MAX = 60;
     private static final Set<Status.Code> SILENCE =
             Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED);
 
@@ -53,26 +53,19 @@ public final class Connection implements AutoCloseable {
             Endpoint endpoint,
             boolean hasCertificate,
             NettyChannelBuilder builder,
-            Optional<AuthenticateRequest> user,
+            Optional<Supplier<User>> user,
             Optional<EventLoopGroup> network) {
         this.endpoint = endpoint;
         this.hasCertificate = hasCertificate;
         this.network = network;
         this.channel = builder.build();
-        this.signedIn = user.map(request -> signedIn(channel, request)).orElse(channel);
+        this.signedIn = user.map(known -> signedIn(channel, known)).orElse(channel);
     }
 
-    private static Channel signedIn(Channel channel, AuthenticateRequest request) {
-        var credentials = new UserCredentials(channel, request);
-        return ClientInterceptors.intercept(
-                channel,
-                new ClientInterceptor() {
-                    @Override
-                    public <Q, A> ClientCall<Q, A> interceptCall(
-                            MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-                        return next.newCall(method, options.withCallCredentials(credentials));
-                    }
-                });
+    private static Channel signedIn(Channel channel, Supplier<User> user) {
+        Supplier<CallOptions> limited =
+                () -> CallOptions.DEFAULT.withDeadlineAfter(SIGN_IN_SECONDS_MAX, TimeUnit.SECONDS);
+        return ClientInterceptors.intercept(channel, new SignIn(channel, user, limited));
     }
 
     public Endpoint endpoint() {

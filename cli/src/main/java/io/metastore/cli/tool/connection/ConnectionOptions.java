@@ -112,10 +112,7 @@ public final class ConnectionOptions {
      * @param flags the values of its flags for TLS and its user, as for {@link #of}
      */
     public ConnectionOptions forOther(List<Endpoint> others, UnaryOperator<String> flags) {
-        return with(
-                others,
-                TlsOptions.of(flags),
-                UserOptions.of(flags.apply("user"), flags.apply("password")));
+        return with(others, TlsOptions.of(flags), UserOptions.of(flags));
     }
 
     /** The same options for other members. */
@@ -239,7 +236,7 @@ public final class ConnectionOptions {
                 endpoint.isUnix() ? NioDomainSocketChannel.class : NioSocketChannel.class;
         NettyChannelBuilder builder = builder(endpoint).channelType(type).eventLoopGroup(network);
         return new Connection(
-                endpoint, tls.hasCertificate(), builder, user.request(), Optional.of(network));
+                endpoint, tls.hasCertificate(), builder, user.user(), Optional.of(network));
     }
 
     /**
@@ -252,7 +249,7 @@ public final class ConnectionOptions {
         }
         NettyChannelBuilder builder = builder(endpoint).directExecutor();
         return new Connection(
-                endpoint, tls.hasCertificate(), builder, user.request(), Optional.empty());
+                endpoint, tls.hasCertificate(), builder, user.user(), Optional.empty());
     }
 
     private static NettyChannelBuilder to(Endpoint endpoint) {

@@ -87,7 +87,7 @@ final class TlsOptions {
      *
      * @throws ToolFailure if a file cannot be used
      */
-    SslContext context() {
+    synchronized SslContext context() {
         // A pipe can be read only once.
         List<Long> times =
                 Stream.of(authorities, certificate, key)
