@@ -94,6 +94,10 @@ final class ArchitectureTest {
                     .definedBy("io.metastore.s3..")
                     .layer("bbolt")
                     .definedBy("io.metastore.bbolt..")
+                    .layer("replication")
+                    .definedBy("io.metastore.replication..")
+                    .whereLayer("replication")
+                    .mayOnlyBeAccessedByLayers("cli")
                     .whereLayer("app")
                     .mayOnlyBeAccessedByLayers("cli")
                     .whereLayer("cli")
@@ -143,7 +147,7 @@ final class ArchitectureTest {
                     .whereLayer("alarm")
                     .mayOnlyBeAccessedByLayers("node", "apply", "backup", "migration", "continuous")
                     .whereLayer("standby")
-                    .mayOnlyBeAccessedByLayers("node", "apply", "datadir")
+                    .mayOnlyBeAccessedByLayers("node", "apply", "datadir", "replication")
                     .whereLayer("level")
                     .mayOnlyBeAccessedByLayers(
                             "cli", "app", "node", "apply", "member", "datadir", "raft.jraft")
@@ -167,14 +171,26 @@ final class ArchitectureTest {
                             "continuous")
                     .whereLayer("disk")
                     .mayOnlyBeAccessedByLayers(
-                            "raft.jraft", "engine", "datadir", "backup", "cli", "continuous")
+                            "raft.jraft",
+                            "engine",
+                            "datadir",
+                            "backup",
+                            "cli",
+                            "continuous",
+                            "replication")
                     .whereLayer("datadir")
                     .mayOnlyBeAccessedByLayers("app", "cli")
                     .whereLayer("backup")
                     .mayOnlyBeAccessedByLayers(
-                            "node", "cli", "app", "datadir", "migration", "continuous")
+                            "node",
+                            "cli",
+                            "app",
+                            "datadir",
+                            "migration",
+                            "continuous",
+                            "replication")
                     .whereLayer("continuous")
-                    .mayOnlyBeAccessedByLayers("cli")
+                    .mayOnlyBeAccessedByLayers("cli", "replication")
                     .whereLayer("migration")
                     .mayOnlyBeAccessedByLayers("datadir", "cli")
                     .whereLayer("etcdwal")
@@ -326,7 +342,12 @@ final class ArchitectureTest {
                     .should()
                     .dependOnClassesThat(
                             resideInAPackage("io.metastore..")
-                                    .and(resideOutsideOfPackage("io.metastore.s3..")));
+                                    .and(
+                                            resideOutsideOfPackages(
+                                                    "io.metastore.s3..",
+                                                    "io.metastore.disk..",
+                                                    "io.metastore.text..",
+                                                    "io.metastore.tls..")));
 
     @ArchTest
     static final ArchRule only_the_key_of_a_backup_names_tink =

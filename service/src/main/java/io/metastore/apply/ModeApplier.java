@@ -8,6 +8,7 @@ import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.command.ModeChange;
 import io.metastore.command.StandbyOutcome;
 import io.metastore.engine.WriteBatch;
+import io.metastore.feed.RevisionJump;
 import io.metastore.mvcc.HistoryRows;
 import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.row.ChangeKind;
@@ -22,11 +23,6 @@ import java.util.List;
  * of two commands that have read the same state, only one succeeds (ADR 0060).
  */
 final class ModeApplier {
-    /**
-     * A forced promotion continues at a multiple of this, at least so far ahead, as a restore does.
-     */
-    private static final long REVISION_JUMP = 1_000_000_000;
-
     private final ApplyContext context;
     private final StateStores stores;
     private final WriteBatch batch;
@@ -162,9 +158,8 @@ final class ModeApplier {
                                 .setForced(forced));
     }
 
-    /** Clients have seen revisions that are lost. They must not come again with other changes. */
     private void jump() {
-        long target = (revision / REVISION_JUMP + 2) * REVISION_JUMP;
+        long target = RevisionJump.from(revision);
         HistoryRows.put(batch, HistoryKey.of(target, 0, ChangeKind.PUT), new byte[0], new byte[0]);
         MetaRows.put(batch, MetaRows.REVISION, target);
         TimeWriter.endAt(batch, revision);

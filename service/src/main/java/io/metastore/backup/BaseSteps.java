@@ -17,15 +17,10 @@ import io.metastore.mvcc.CompactionState;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Turns a snapshot into the first copy of a standby. Memory use does not depend on its keys. */
 public final class BaseSteps implements AutoCloseable {
-    /** Receives the steps, in order. */
-    @FunctionalInterface
-    public interface Receiver {
-        void accept(ImportStep step) throws InterruptedException;
-    }
-
     private final BoltReader database;
     private final BaseEnd.Builder end = BaseEnd.newBuilder();
     private long bytes;
@@ -88,8 +83,8 @@ public final class BaseSteps implements AutoCloseable {
         return ImportStep.newBuilder().setStart(BaseStart.newBuilder().setBytes(bytes)).build();
     }
 
-    /** Passes on all further steps. The leases come first, so that the keys can be attached. */
-    public void send(Receiver receiver) throws InterruptedException {
+    /** Passes on the steps in between. The leases come first, so that the keys can be attached. */
+    public void rows(Consumer<ImportStep> receiver) {
         Changes.Builder leases = Changes.newBuilder().setAllLeases(true);
         visit(Buckets.LEASE, (key, value) -> leases.addLeases(lease(value)));
         receiver.accept(ImportStep.newBuilder().setChanges(leases).build());
@@ -103,7 +98,11 @@ public final class BaseSteps implements AutoCloseable {
                 receiver.accept(ImportStep.newBuilder().setRow(row).build());
             }
         }
-        receiver.accept(ImportStep.newBuilder().setEnd(end).build());
+    }
+
+    /** The step that completes the copy. */
+    public ImportStep end() {
+        return ImportStep.newBuilder().setEnd(end).build();
     }
 
     private static GrantedLease lease(byte[] row) {

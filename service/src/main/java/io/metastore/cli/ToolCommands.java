@@ -7,6 +7,7 @@ import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.Tools;
 import io.metastore.cli.tool.snapshot.BackupExportCommand;
 import io.metastore.cli.tool.snapshot.BackupListCommand;
+import io.metastore.cli.tool.snapshot.BackupPruneCommand;
 import io.metastore.cli.tool.snapshot.BackupRunCommand;
 import io.metastore.cli.tool.snapshot.BackupVerifyCommand;
 import io.metastore.cli.tool.snapshot.SnapshotRestoreCommand;
@@ -48,7 +49,8 @@ final class ToolCommands {
                         "Keeps a continuous backup, from which any second can be restored.")
                 .addSubcommand(new BackupRunCommand(context))
                 .addSubcommand(new BackupListCommand(context))
-                .addSubcommand(new BackupVerifyCommand(context));
+                .addSubcommand(new BackupVerifyCommand(context))
+                .addSubcommand(new BackupPruneCommand(context));
     }
 
     /** Commands for backups. */

@@ -2,12 +2,14 @@ package io.metastore.continuous;
 
 import io.metastore.s3.ObjectLocation;
 import io.metastore.s3.ObjectStore;
+import io.metastore.s3.ObjectStoreException;
 import io.metastore.s3.ObjectUpload;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +25,33 @@ public record BucketShelf(String url, ObjectStore store) implements Shelf {
     }
 
     @Override
+    public void sizes(String folder, String after, ObjLongConsumer<String> files) {
+        store.list(object(folder), after, files);
+    }
+
+    @Override
+    public boolean exists(String name) {
+        try {
+            return store.exists(object(name));
+        } catch (ObjectStoreException e) {
+            throw explained(e);
+        }
+    }
+
+    @Override
     public @Nullable InputStream open(String name) {
-        return store.read(object(name));
+        try {
+            return store.read(object(name));
+        } catch (ObjectStoreException e) {
+            throw explained(e);
+        }
+    }
+
+    /** Like a missing file, an archived one does not affect the later bases. */
+    private static RuntimeException explained(ObjectStoreException failure) {
+        return failure.isArchived()
+                ? new LocationException.Damage(String.valueOf(failure.getMessage()))
+                : failure;
     }
 
     @Override

@@ -5,15 +5,16 @@ import io.metastore.continuous.LocationException.Damage;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,18 +23,36 @@ import org.jspecify.annotations.Nullable;
  * when they are read.
  */
 public final class Catalog {
+    private static final int DAMAGED_IN_ROW = 16;
+
     private final Location location;
     private final List<SegmentHeader> chapters = new ArrayList<>();
     private final NavigableMap<Long, String> damage = new TreeMap<>();
     private final Set<String> bases = new HashSet<>();
     private final long[] numbers;
+    private long keptFrom;
     private Segment head =
             new Segment(SegmentHeader.getDefaultInstance(), ByteString.EMPTY, ByteString.EMPTY);
 
     private Catalog(Location location) throws IOException {
         this.location = location;
-        this.numbers = location.segmentNumbers();
+        this.numbers = withUnlisted(location.segmentNumbers());
         location.shelf().list(Location.BASES, name -> bases.add(Location.BASES + "/" + name));
+        for (String name : Location.numbered(location.shelf(), Location.OLDEST)) {
+            if (bases.contains(Location.BASES + "/" + name)) {
+                keptFrom = Location.number(name);
+            }
+        }
+    }
+
+    /** A list that has lost its end must not pass off an old point as the newest. */
+    private long[] withUnlisted(long[] listed) throws IOException {
+        LongStream.Builder unlisted = LongStream.builder();
+        long last = listed.length == 0 ? 0 : listed[listed.length - 1];
+        while (!isMissing(++last)) {
+            unlisted.add(last);
+        }
+        return LongStream.concat(Arrays.stream(listed), unlisted.build()).toArray();
     }
 
     public static Catalog read(Location location) throws IOException {
@@ -55,13 +74,18 @@ public final class Catalog {
         return catalog;
     }
 
-    private long oldest() {
-        return Math.max(1, head.header().getOldestSegment());
+    /** Retention has given up the segments before this one. */
+    public long oldest() {
+        return Math.max(Math.max(1, keptFrom), head.header().getOldestSegment());
     }
 
     private @Nullable Segment readableUpTo(long number) throws IOException {
         int found = Arrays.binarySearch(numbers, number);
-        for (int i = found < 0 ? -found - 2 : found; i >= 0 && numbers[i] >= oldest(); i--) {
+        int damaged = 0;
+        for (int i = found < 0 ? -found - 2 : found;
+                i >= 0 && numbers[i] >= oldest();
+                // Thousands in a row may have been archived.
+                i -= Math.max(1, ++damaged - DAMAGED_IN_ROW)) {
             try {
                 return location.segment(numbers[i]);
             } catch (Damage e) {
@@ -87,8 +111,10 @@ public final class Catalog {
     }
 
     private boolean isMissing(long number) throws IOException {
-        try (InputStream in = location.shelf().open(Location.segmentName(number))) {
-            return in == null;
+        try {
+            return !location.shelf().exists(Location.segmentName(number));
+        } catch (Damage archived) {
+            return false;
         }
     }
 
@@ -168,22 +194,33 @@ public final class Catalog {
 
     /** Whether no time is missing either. */
     public static boolean isSeamless(SegmentHeader chapter, SegmentHeader next) {
-        return isFollowedBy(chapter, next)
-                && next.getFirstMark().getTimeMillis() - chapter.getLastMark().getTimeMillis()
-                        <= SegmentWriter.PAUSE_MILLIS_MAX;
+        long pause = pauseMillis(chapter, next);
+        return isFollowedBy(chapter, next) && pause >= 0 && pause <= SegmentWriter.PAUSE_MILLIS_MAX;
+    }
+
+    /** Negative if the agent's clock was set back. */
+    public static long pauseMillis(SegmentHeader chapter, SegmentHeader next) {
+        return next.getFirstMark().getTimeMillis() - chapter.getLastMark().getTimeMillis();
     }
 
     /**
-     * The first segment that is needed to restore a time and everything after it. The newest base
-     * is always needed.
+     * The oldest base that is needed to restore so much time, if anything older is there. Only time
+     * that can be restored counts, because a gap may be a jump of the clock. The newest base is
+     * always needed.
      */
-    public long firstSegmentFor(long timeMillis) {
-        long first = oldest();
-        for (SegmentHeader chapter : chapters) {
-            if (chapter.getFirstMark().getTimeMillis() <= timeMillis) {
-                first = chapter.getBase().getFirstSegment();
+    public Optional<Base> oldestNeeded(long keepMillis) {
+        long rest = keepMillis;
+        for (int i = chapters.size() - 1; i >= 0; i--) {
+            SegmentHeader chapter = chapters.get(i);
+            rest -= chapter.getLastMark().getTimeMillis() - chapter.getFirstMark().getTimeMillis();
+            if (i + 1 < chapters.size() && isSeamless(chapter, chapters.get(i + 1))) {
+                rest -= pauseMillis(chapter, chapters.get(i + 1));
+            }
+            long first = chapter.getBase().getFirstSegment();
+            if (rest <= 0 || first == oldest()) {
+                return Optional.of(chapter.getBase()).filter(base -> numbers[0] < first);
             }
         }
-        return first;
+        return Optional.empty();
     }
 }

@@ -7,6 +7,7 @@ import io.metastore.disk.BackupDigest;
 import io.metastore.disk.PrivateFiles;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
+import io.metastore.text.ExplainedFailure;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -22,11 +23,14 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -39,8 +43,11 @@ public final class Location {
 
     static final String SEGMENTS = "segments";
     static final String BASES = "bases";
+    static final String OLDEST = "oldest";
+    private static final String FORMATS = "formats";
     static final String MISSING = "is missing";
-    private static final String CHANGED = "is truncated or was changed";
+    static final String CHANGED = "is truncated or was changed";
+    private static final String PART = ".part";
     private static final int VERSION = 1;
     private static final int SHA256_BYTES = 32;
     private static final int NUMBER_DIGITS = 12;
@@ -52,31 +59,70 @@ public final class Location {
     private final Shelf shelf;
     private final @Nullable BackupKey key;
     private final String id;
+    private final byte[] format;
 
-    private Location(Shelf shelf, @Nullable BackupKey key, String id) {
+    private Location(Shelf shelf, @Nullable BackupKey key, String id, byte[] format) {
         this.shelf = shelf;
         this.key = key;
         this.id = id;
+        this.format = format;
+    }
+
+    /** Whether there is a location, even one that has lost its oldest file. */
+    public static boolean isAt(Shelf shelf) throws IOException {
+        return shelf.exists(FORMAT) || !numbered(shelf, SEGMENTS).isEmpty();
     }
 
     /** Opens a location for reading. The caller closes the shelf. */
     public static Location open(Shelf shelf, @Nullable BackupKey key) throws IOException {
-        byte[] format = read(shelf, FORMAT);
-        if (format == null) {
+        Damage damage;
+        try {
+            return open(shelf, key, FORMAT);
+        } catch (Damage e) {
+            damage = e;
+        }
+        for (String copy : numbered(shelf, FORMATS).descendingSet()) {
+            try {
+                return open(shelf, key, FORMATS + "/" + copy);
+            } catch (Damage lostToo) {
+                // An older one says the same.
+            }
+        }
+        Location plain = fresh(shelf, null);
+        long[] segments = plain.segmentNumbers();
+        if (segments.length == 0) {
             throw new LocationException(
-                    "there is no continuous backup at %s: %s is missing"
-                            .formatted(shelf.show(""), shelf.show(FORMAT)));
+                    "there is no continuous backup at %s: %s"
+                            .formatted(shelf.show(""), damage.getMessage()));
+        }
+        try {
+            // Only encryption needs the ID.
+            var unused = plain.segment(segments[segments.length - 1]);
+        } catch (Damage encrypted) {
+            throw new LocationException(
+                    damage.getMessage()
+                            + ", and the other files cannot be decrypted without it; bring it back from a copy or an earlier version of the object");
+        }
+        new Location(shelf, key, plain.id, plain.format).checkKey("none");
+        return plain;
+    }
+
+    private static Location open(Shelf shelf, @Nullable BackupKey key, String name)
+            throws IOException {
+        byte[] format = read(shelf, name);
+        if (format == null) {
+            throw new Damage(shelf.show(name), MISSING);
         }
         Matcher text = FORMAT_TEXT.matcher(new String(format, StandardCharsets.UTF_8));
         if (text.lookingAt() && Integer.parseInt(text.group(1)) > VERSION) {
             throw new LocationException(
                     "%s has version %s, and this program reads up to %d; use a newer MetaStore"
-                            .formatted(shelf.show(FORMAT), text.group(1), VERSION));
+                            .formatted(shelf.show(name), text.group(1), VERSION));
         }
         if (!text.lookingAt() || text.group(2) == null) {
-            throw new Damage(shelf.show(FORMAT), CHANGED);
+            throw new Damage(shelf.show(name), CHANGED);
         }
-        var location = new Location(shelf, key, text.group(2));
+        var location = new Location(shelf, key, text.group(2), format);
         location.checkKey(text.group(3));
         return location;
     }
@@ -100,24 +146,33 @@ public final class Location {
         }
     }
 
+    private static Location fresh(Shelf shelf, @Nullable BackupKey key) throws IOException {
+        String id = UUID.randomUUID().toString();
+        var check = new ByteArrayOutputStream();
+        new Location(shelf, key, id, new byte[0]).seal(FORMAT, check, out -> {});
+        String text =
+                "MetaStore continuous backup\nversion: %s\nid: %s\nkey-check: %s\n"
+                        .formatted(
+                                VERSION,
+                                id,
+                                key == null
+                                        ? "none"
+                                        : HexFormat.of().formatHex(check.toByteArray()));
+        return new Location(shelf, key, id, text.getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Opens a location for writing, and creates it if there is none. */
     public static Location create(Shelf shelf, @Nullable BackupKey key) throws IOException {
-        var fresh = new Location(shelf, key, UUID.randomUUID().toString());
-        if (read(shelf, FORMAT) == null && fresh.segmentNumbers().length == 0) {
-            var check = new ByteArrayOutputStream();
-            fresh.seal(FORMAT, check, out -> {});
-            String text =
-                    "MetaStore continuous backup\nversion: %s\nid: %s\nkey-check: %s\n"
-                            .formatted(
-                                    VERSION,
-                                    fresh.id,
-                                    key == null
-                                            ? "none"
-                                            : HexFormat.of().formatHex(check.toByteArray()));
-            shelf.create(FORMAT, text.getBytes(StandardCharsets.UTF_8));
+        try {
+            if (!isAt(shelf)) {
+                shelf.create(FORMAT, fresh(shelf, key).format);
+            }
+        } catch (Damage archived) {
+            // A copy takes its place.
         }
         Location location = open(shelf, key);
-        if (shelf.create(FORMAT, Objects.requireNonNull(read(shelf, FORMAT)))) {
+        location.mendFormat();
+        if (shelf.create(FORMAT, location.format)) {
             throw new LocationException(
                     shelf.show("")
                             + " ignores If-None-Match, so two agents could overwrite each other's"
@@ -126,11 +181,44 @@ public final class Location {
         return location;
     }
 
+    /**
+     * Writes {@link #FORMAT} again if it is lost. A rule that deletes old files finds it first.
+     *
+     * @throws LocationException.Replaced if it is that of another backup
+     */
+    void mendFormat() throws IOException {
+        try {
+            String there = open(shelf, key, FORMAT).id;
+            if (key != null && !there.equals(id)) {
+                throw new LocationException.Replaced(shelf.show(""));
+            }
+        } catch (Damage lost) {
+            shelf.delete(FORMAT);
+            shelf.create(FORMAT, format);
+        }
+    }
+
+    /** Keeps a copy of {@link #FORMAT} that is no older than a base. */
+    void copyFormat(Base base) throws IOException {
+        String name = FORMATS + "/" + digits(base.getFirstSegment());
+        if (!shelf.exists(name)) {
+            shelf.create(name, format);
+        }
+    }
+
+    /** The complete files of a folder, in the order of their numbers. */
+    static NavigableSet<String> numbered(Shelf shelf, String folder) throws IOException {
+        NavigableSet<String> names = new TreeSet<>();
+        shelf.list(folder, names::add);
+        names.removeIf(name -> number(name) <= 0 || name.endsWith(PART));
+        return names;
+    }
+
     static String segmentName(long number) {
         return SEGMENTS + "/" + digits(number);
     }
 
-    private static String digits(long number) {
+    static String digits(long number) {
         return String.format(Locale.ROOT, "%0" + NUMBER_DIGITS + "d", number);
     }
 
@@ -199,7 +287,8 @@ public final class Location {
         }
     }
 
-    Segment segment(long number) throws IOException {
+    /** Reads a segment that must exist. */
+    public Segment segment(long number) throws IOException {
         Segment segment = find(number);
         if (segment == null) {
             throw damage(segmentName(number), MISSING);
@@ -216,8 +305,12 @@ public final class Location {
         String name =
                 "%s/%s-%s.db".formatted(BASES, digits(base.getFirstSegment()), UUID.randomUUID());
         long bytes = Files.size(snapshot);
+        // What a killed agent has left would take the room.
+        delete(BASES, each -> each.endsWith(PART));
         shelf.write(name, bytes, file -> seal(name, file, out -> Files.copy(snapshot, out)));
-        return base.setName(name).setBytes(bytes).setSha256(end(snapshot)).build();
+        Base stored = base.setName(name).setBytes(bytes).setSha256(end(snapshot)).build();
+        copyFormat(stored);
+        return stored;
     }
 
     /** Copies a base to a file and checks it. */
@@ -257,20 +350,36 @@ public final class Location {
         }
     }
 
-    /** Deletes the segments before a number, the bases that need them, and what crashes left. */
-    public void deleteBefore(long oldest) throws IOException {
-        for (String folder : List.of(BASES, SEGMENTS)) {
-            List<String> names = new ArrayList<>();
-            shelf.list(
-                    folder,
-                    name -> {
-                        if (number(name) > 0 && number(name) < oldest) {
-                            names.add(folder + "/" + name);
-                        }
-                    });
-            for (String name : names) {
-                shelf.delete(name);
-            }
+    /**
+     * Deletes all that is older than a base. An empty file with the name of that base tells readers
+     * that nothing is missing, and needs no room on a full disk.
+     */
+    public void keepFrom(Base base) throws IOException {
+        Predicate<String> older = name -> number(name) < base.getFirstSegment();
+        String note = OLDEST + base.getName().substring(BASES.length());
+        try {
+            shelf.create(note, new byte[0]);
+        } catch (IOException | ExplainedFailure tooFull) {
+            delete(BASES, older);
+            shelf.create(note, new byte[0]);
+        }
+        for (String folder : List.of(BASES, SEGMENTS, FORMATS, OLDEST)) {
+            delete(folder, older);
+        }
+    }
+
+    private void delete(String folder, Predicate<String> which) throws IOException {
+        List<String> names = new ArrayList<>();
+        shelf.list(
+                folder,
+                name -> {
+                    if (number(name) > 0 && which.test(name)) {
+                        names.add(name);
+                    }
+                });
+        Collections.sort(names);
+        for (String name : names) {
+            shelf.delete(folder + "/" + name);
         }
     }
 

@@ -1,7 +1,9 @@
 package io.metastore.continuous;
 
+import io.metastore.text.ExplainedFailure;
+
 /** A location cannot be used, or lacks what is asked for. The message is for users. */
-public class LocationException extends RuntimeException {
+public class LocationException extends ExplainedFailure {
     private static final long serialVersionUID = 1L;
 
     LocationException(String message) {
@@ -14,6 +16,19 @@ public class LocationException extends RuntimeException {
 
         Damage(String file, String problem) {
             super(file + " " + problem);
+        }
+
+        Damage(String message) {
+            super(message);
+        }
+    }
+
+    /** The files of another backup have taken the place of those that were opened. */
+    public static final class Replaced extends LocationException {
+        private static final long serialVersionUID = 1L;
+
+        Replaced(String location) {
+            super(location + " has become the location of another backup; start the agent again");
         }
     }
 }

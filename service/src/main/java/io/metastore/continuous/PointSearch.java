@@ -6,7 +6,9 @@ import io.metastore.feed.Mark;
 import io.metastore.feed.SegmentHeader;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the point that a user asks for, or says why there is none and what is nearest. */
@@ -40,7 +42,7 @@ public final class PointSearch {
     }
 
     /** A revision, from the oldest chapter that has it. */
-    public RestorePoint at(long revision) {
+    public RestorePoint at(long revision) throws IOException {
         SegmentHeader found = null;
         int before = -1;
         for (int i = 0; i < chapters.size(); i++) {
@@ -60,64 +62,148 @@ public final class PointSearch {
         if (found == null) {
             throw failure(before, "revision %d is not in the backup".formatted(revision));
         }
-        return new RestorePoint(found, revision, 0);
+        return new RestorePoint(found, revision, 0, null, usersUntil(found, revision));
+    }
+
+    /** Users are known only at marks, so the one before a revision and the one after it count. */
+    private long usersUntil(SegmentHeader chapter, long revision) throws IOException {
+        long first = chapter.getBase().getFirstSegment();
+        long events =
+                firstWhere(
+                        first,
+                        chapter.getNumber(),
+                        header -> header.getPosition().getRevision() >= revision);
+        long mark =
+                firstWhere(
+                        events,
+                        catalog.lastNumber(),
+                        header ->
+                                header.getRun() != chapter.getRun()
+                                        || header.getLastMark().getRevision() >= revision);
+        for (long number : new long[] {events, mark}) {
+            SegmentHeader header = readable(number);
+            if (header != null
+                    && header.getRun() == chapter.getRun()
+                    && header.getUsersUntilMillis() != 0) {
+                return header.getUsersUntilMillis();
+            }
+        }
+        return 0;
     }
 
     /** The last mark up to a time. */
     public RestorePoint at(Instant time) throws IOException {
         long millis = time.toEpochMilli();
-        int index = chapters.size() - 1;
-        while (index >= 0 && chapters.get(index).getFirstMark().getTimeMillis() > millis) {
-            index--;
+        List<RestorePoint> found = new ArrayList<>();
+        int before = -1;
+        for (int i = 0; i < chapters.size(); i++) {
+            if (chapters.get(i).getFirstMark().getTimeMillis() <= millis) {
+                before = i;
+                if (covers(i, millis)) {
+                    found.add(lastMark(i, millis));
+                }
+            }
         }
-        if (index < 0 || !covers(index, millis)) {
-            throw failure(index, RestorePoint.show(time) + " is not in the backup");
+        if (found.isEmpty()) {
+            throw failure(before, RestorePoint.show(time) + " is not in the backup");
         }
-        Mark mark =
-                lastMark(chapters.get(index), millis, index == 0 ? null : chapters.get(index - 1));
-        return new RestorePoint(chapters.get(index), mark.getRevision(), mark.getTimeMillis());
+        List<String> choices = found.stream().map(PointSearch::flags).distinct().toList();
+        if (choices.size() > 1) {
+            throw new LocationException(
+                    "the agent's clock was set back, and has shown %s more than once; choose %s"
+                            .formatted(RestorePoint.show(time), String.join(" or ", choices)));
+        }
+        return found.get(0);
+    }
+
+    private static String flags(RestorePoint point) {
+        return "--timeline %d --to-revision %d"
+                .formatted(point.chapter().getTimeline(), point.revision());
     }
 
     private boolean covers(int index, long millis) {
-        SegmentHeader chapter = chapters.get(index);
-        return millis <= chapter.getLastMark().getTimeMillis()
-                || (index + 1 < chapters.size()
-                        && Catalog.isSeamless(chapter, chapters.get(index + 1)));
+        Mark next = markAfter(index);
+        return millis <= chapters.get(index).getLastMark().getTimeMillis()
+                || (next != null && millis < next.getTimeMillis());
     }
 
-    /** A binary search in which damaged segments count as too late, as they may not be needed. */
-    private Mark lastMark(SegmentHeader chapter, long millis, @Nullable SegmentHeader earlier)
-            throws IOException {
+    /** The first mark of the next chapter, unless a gap is between. */
+    private @Nullable Mark markAfter(int index) {
+        return index + 1 < chapters.size()
+                        && Catalog.isSeamless(chapters.get(index), chapters.get(index + 1))
+                ? chapters.get(index + 1).getFirstMark()
+                : null;
+    }
+
+    private RestorePoint lastMark(int index, long millis) throws IOException {
+        SegmentHeader chapter = chapters.get(index);
         if (chapter.getLastMark().getTimeMillis() <= millis) {
-            return chapter.getLastMark();
+            return point(chapter, chapter.getLastMark(), markAfter(index), chapter);
         }
-        SegmentHeader before = null;
-        long late = chapter.getNumber();
-        for (long low = chapter.getChapter(); low < late; ) {
-            long middle = (low + late) >>> 1;
-            SegmentHeader header = readable(middle);
-            if (header != null && header.getLastMark().getTimeMillis() <= millis) {
-                before = header;
-                low = middle + 1;
-            } else {
-                late = middle;
-            }
+        long late =
+                firstWhere(
+                        chapter.getChapter(),
+                        chapter.getNumber(),
+                        header -> header.getLastMark().getTimeMillis() > millis);
+        SegmentHeader before = late == chapter.getChapter() ? null : readable(late - 1);
+        if (before != null && before.getLastMark().getTimeMillis() == millis) {
+            return point(chapter, before.getLastMark(), null, before);
         }
-        Mark.Builder mark =
-                (before == null ? chapter.getFirstMark() : before.getLastMark()).toBuilder();
         try {
-            if (mark.getTimeMillis() < millis) {
-                for (Changes step : catalog.location().segment(late).changes()) {
-                    if (step.getTimeMillis() > 0 && step.getTimeMillis() <= millis) {
-                        mark.setRevision(step.getRevision()).setTimeMillis(step.getTimeMillis());
+            Segment segment = catalog.location().segment(late);
+            Mark mark = before == null ? chapter.getFirstMark() : before.getLastMark();
+            SegmentHeader holder = before == null ? segment.header() : before;
+            Mark next = null;
+            for (Changes step : segment.changes()) {
+                if (step.getTimeMillis() > 0 && next == null) {
+                    Mark seen =
+                            Mark.newBuilder()
+                                    .setRevision(step.getRevision())
+                                    .setTimeMillis(step.getTimeMillis())
+                                    .build();
+                    if (seen.getTimeMillis() > millis) {
+                        next = seen;
+                    } else {
+                        mark = seen;
+                        holder = segment.header();
                     }
                 }
             }
+            return point(chapter, mark, next, holder);
         } catch (Damage e) {
+            SegmentHeader earlier = index == 0 ? null : chapters.get(index - 1);
             throw new LocationException(
                     e.getMessage() + RestorePoint.lastGood(before == null ? earlier : before));
         }
-        return mark.build();
+    }
+
+    private static RestorePoint point(
+            SegmentHeader chapter, Mark mark, @Nullable Mark next, SegmentHeader holder) {
+        return new RestorePoint(
+                chapter,
+                mark.getRevision(),
+                mark.getTimeMillis(),
+                next,
+                holder.getUsersUntilMillis());
+    }
+
+    /**
+     * A binary search in which damaged segments count as too late, as they may not be needed.
+     * Returns {@code last} if no earlier one is late.
+     */
+    private long firstWhere(long first, long last, Predicate<SegmentHeader> isLate)
+            throws IOException {
+        long late = last;
+        for (long low = first; low < late; ) {
+            long middle = (low + late) >>> 1;
+            SegmentHeader header = readable(middle);
+            if (header == null || isLate.test(header)) {
+                late = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return late;
     }
 
     private @Nullable SegmentHeader readable(long number) throws IOException {

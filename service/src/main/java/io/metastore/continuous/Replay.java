@@ -203,14 +203,16 @@ public final class Replay implements StateSource {
     /** The revisions since the last mark get the second of this one, unless that is too vague. */
     private void date(Changes mark, WriteBatch batch) {
         if (mark.getRevision() > markedRevision) {
-            if (mark.getTimeMillis() - markedMillis <= DATED_MILLIS_MAX) {
+            if (Math.abs(mark.getTimeMillis() - markedMillis) <= DATED_MILLIS_MAX) {
                 TimeWriter.record(batch, markedRevision, mark.getTimeMillis() / 1000);
             } else {
                 TimeWriter.endAt(batch, markedRevision);
             }
             markedRevision = mark.getRevision();
         }
-        markedMillis = Math.max(markedMillis, mark.getTimeMillis());
+        if (mark.getRevision() >= base.getRevision()) {
+            markedMillis = mark.getTimeMillis();
+        }
     }
 
     /** Alarms were those of other members, and the owners of leases need time to come back. */

@@ -5,6 +5,7 @@ import io.metastore.feed.SegmentHeader;
 import io.metastore.text.Times;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,14 +14,53 @@ import org.jspecify.annotations.Nullable;
  *
  * @param chapter the last header of its chapter
  * @param timeMillis the time of its mark; 0 if it was chosen by revision
+ * @param next the mark after it, if it was chosen by time and there is one
+ * @param usersUntilMillis 0 if its users are exact; otherwise, changes of them after this time may
+ *     be missing
  */
-public record RestorePoint(SegmentHeader chapter, long revision, long timeMillis) {
+public record RestorePoint(
+        SegmentHeader chapter,
+        long revision,
+        long timeMillis,
+        @Nullable Mark next,
+        long usersUntilMillis) {
+    /** Marks come once a second, but not exactly on time. */
+    private static final long LATE_MILLIS = 2000;
+
     /** The end of a chapter. */
     static RestorePoint endOf(SegmentHeader chapter) {
         long revision = chapter.getPosition().getRevision();
         Mark mark = chapter.getLastMark();
         return new RestorePoint(
-                chapter, revision, mark.getRevision() == revision ? mark.getTimeMillis() : 0);
+                chapter,
+                revision,
+                mark.getRevision() == revision ? mark.getTimeMillis() : 0,
+                null,
+                chapter.getUsersUntilMillis());
+    }
+
+    /** Says so if it may lack more than the last second before the time that it stands for. */
+    public Optional<String> lackOfKeys(Instant wanted) {
+        long early = wanted.toEpochMilli() - timeMillis;
+        if (next == null || next.getRevision() == revision || early <= LATE_MILLIS) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "the agent did not see the cluster for %d s before that time, so changes of these seconds are missing. Revision %d, seen at %s, has them all, and perhaps later ones"
+                        .formatted(
+                                early / 1000,
+                                next.getRevision(),
+                                show(secondOf(next.getTimeMillis()))));
+    }
+
+    /** Says so if its users may be outdated. */
+    public Optional<String> lackOfUsers() {
+        if (usersUntilMillis == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "users or roles were changed between %s and this point, and the agent had not yet fetched that. Check them: a deleted user may be back"
+                        .formatted(show(secondBefore(usersUntilMillis))));
     }
 
     /** The first whole second that includes a mark, as users write it. */

@@ -74,11 +74,21 @@ public final class SegmentWriter {
      * @param position that of the reader after this step
      */
     public void add(Changes changes, Position position) throws IOException {
-        add(changes, position, header.getAccess());
+        add(changes, position, header.getAccess(), header.getUsersUntilMillis());
     }
 
-    /** Adds a mark that carries this version of the users. */
-    public void add(Changes changes, Position position, AccessVersion access) throws IOException {
+    /**
+     * Adds a mark.
+     *
+     * @param access the version of the users that the feed has with it
+     * @param usersUntilMillis 0 if they are those of the cluster; otherwise a time when they were
+     */
+    public void add(Changes changes, Position position, AccessVersion access, long usersUntilMillis)
+            throws IOException {
+        if (usersUntilMillis != header.getUsersUntilMillis()) {
+            seal();
+            header.setUsersUntilMillis(usersUntilMillis);
+        }
         Changes step = changes.getTimeMillis() == 0 ? changes : mark(changes);
         if (body == null) {
             body = new BufferedOutputStream(new FastGzip(compressed), BUFFER_BYTES);
@@ -86,8 +96,10 @@ public final class SegmentWriter {
         step.writeDelimitedTo(body);
         bodyBytes += step.getSerializedSize();
         partial = step.getPartial();
+        if (access.getRevision() != 0) {
+            header.setAccess(access);
+        }
         header.setPosition(position)
-                .setAccess(access)
                 .setHighestRevision(Math.max(header.getHighestRevision(), step.getRevision()));
         // Not the time of the stored mark, which stands still after the clock was set back.
         long now = changes.getTimeMillis();
@@ -103,10 +115,12 @@ public final class SegmentWriter {
 
     private Changes mark(Changes changes) throws IOException {
         long last = header.getLastMark().getTimeMillis();
-        // If the clock was set back, a later time is safe: it still has no change after it.
-        long time = Math.max(changes.getTimeMillis(), last + 1);
+        // Times stand still after a small step back. After a large one, the last time may be far in
+        // the future, so they begin again.
+        boolean setBack = last - changes.getTimeMillis() > PAUSE_MILLIS_MAX;
+        long time = setBack ? changes.getTimeMillis() : Math.max(changes.getTimeMillis(), last + 1);
         boolean based = nextBase != null && nextBase.getRevision() <= changes.getRevision();
-        if (based || time - last > PAUSE_MILLIS_MAX) {
+        if (based || setBack || time - last > PAUSE_MILLIS_MAX) {
             seal();
             header.setChapter(header.getNumber()).clearFirstMark();
         }
@@ -128,12 +142,7 @@ public final class SegmentWriter {
         nextBase = base;
     }
 
-    /** Whether a base waits for its chapter. */
-    public boolean hasNextBase() {
-        return nextBase != null;
-    }
-
-    /** Gives up the segments before this one. They may be deleted when a stored header says so. */
+    /** Notes that retention has given up the segments before this one. */
     public void keepFrom(long oldest) {
         header.setOldestSegment(Math.max(oldest, header.getOldestSegment()));
     }
@@ -152,7 +161,8 @@ public final class SegmentWriter {
                 .clearBase()
                 .clearFirstMark()
                 .clearPosition()
-                .clearAccess();
+                .clearAccess()
+                .clearUsersUntilMillis();
     }
 
     /**
@@ -163,6 +173,8 @@ public final class SegmentWriter {
         if (body == null) {
             return;
         }
+        Base waiting = nextBase;
+        nextBase = null;
         try {
             body.close();
             if (!partial) {
@@ -171,6 +183,7 @@ public final class SegmentWriter {
                 target.accept(done, file);
                 header.setNumber(done.getNumber() + 1).setPreviousSha256(Location.checksum(file));
                 empty = header.build();
+                nextBase = waiting;
             }
         } finally {
             header = empty.toBuilder();

@@ -1,10 +1,11 @@
 package io.metastore.s3;
 
+import io.metastore.text.ExplainedFailure;
 import software.amazon.awssdk.services.s3.model.InvalidObjectStateException;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 
 /** A request to S3 failed. The message tells the user why and what to do. */
-public final class ObjectStoreException extends RuntimeException {
+public final class ObjectStoreException extends ExplainedFailure {
     private static final long serialVersionUID = 1L;
 
     ObjectStoreException(String message, Throwable cause) {

@@ -258,11 +258,11 @@ class ContinuousBackupTest {
         feed.base();
         feed.puts(4);
         Catalog catalog = Catalog.read(feed.location);
-        assertThat(catalog.firstSegmentFor(START.plusSeconds(10).toEpochMilli())).isOne();
-        long oldest = catalog.firstSegmentFor(Long.MAX_VALUE);
-        feed.writer.keepFrom(oldest);
+        assertThat(catalog.oldestNeeded(6000)).isEmpty();
+        Base oldest = catalog.oldestNeeded(0).orElseThrow();
+        feed.location.keepFrom(oldest);
+        feed.writer.keepFrom(oldest.getFirstSegment());
         feed.puts(2);
-        feed.location.deleteBefore(oldest);
 
         assertThat(place().resolve("bases").toFile().list()).hasSize(1);
         assertThat(segment(6)).doesNotExist();

@@ -9,7 +9,6 @@ import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
-import io.metastore.cli.tool.standby.ImportSender;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
@@ -26,6 +25,7 @@ import io.metastore.mvcc.row.MetaRows;
 import io.metastore.node.access.Caller;
 import io.metastore.node.standby.StandbyRejectedException;
 import io.metastore.node.standby.StandbyService;
+import io.metastore.replication.follower.ImportSender;
 import io.metastore.simulation.process.Lane;
 import io.metastore.simulation.process.SimulatedExecutor;
 import io.metastore.simulation.raft.KeyHistory;
@@ -133,7 +133,8 @@ final class SimulatedFollower {
         var epoch =
                 new ImportSender(
                         claim.toBuilder().setImportBytesMax(healed ? 4000 : IMPORT_BYTES).build(),
-                        this::importOnce);
+                        this::importOnce,
+                        () -> {});
         sender = epoch;
         revision = claim.getRevision();
         clearing = claim.getState().getMode() == Mode.LOADING;
@@ -146,7 +147,10 @@ final class SimulatedFollower {
     }
 
     private void send(ImportSender epoch) {
-        epoch.check();
+        RuntimeException failure = epoch.failure();
+        if (failure != null) {
+            throw failure;
+        }
         if (clearing) {
             if (epoch.status().getState().getSequence() > 0 && !primary.running().isEmpty()) {
                 clearing = false;

@@ -46,8 +46,11 @@ public final class StandbyStatus {
         StandbyState state = status.getState();
         long now = wallMillis.getAsLong();
         if (state.getMode() != Mode.PRIMARY) {
-            status.setLagMillis(Math.max(0, now - state.getMarkUnixMillis()))
-                    .setFollowing(now - state.getImportedUnixSeconds() * 1000 < FOLLOWING_MILLIS);
+            // A time in the future proves nothing.
+            status.setLagMillis(Math.abs(now - state.getMarkUnixMillis()))
+                    .setFollowing(
+                            Math.abs(now - state.getImportedUnixSeconds() * 1000)
+                                    < FOLLOWING_MILLIS);
         }
         var users = stores.auth().state();
         return status.setClusterId(clusterId)

@@ -134,6 +134,9 @@ public final class BackupListCommand implements Callable<Integer> {
         }
         long first = before.lastRevision() + 1;
         long last = next.getBase().getRevision() - 1;
+        if (first > last && Catalog.pauseMillis(before.last(), next) < 0) {
+            return "the agent's clock was set back; no revisions are missing";
+        }
         return first > last
                 ? "times are missing, but no revisions"
                 : "revisions %d to %d are missing".formatted(first, last);

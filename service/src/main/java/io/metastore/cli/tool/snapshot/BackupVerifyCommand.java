@@ -8,17 +8,26 @@ import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
+import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.Verification;
 import io.metastore.continuous.WorkDirectory;
+import io.metastore.feed.SegmentHeader;
+import io.metastore.text.GoDuration;
+import io.metastore.text.Times;
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Proves that a continuous backup can be restored. */
@@ -41,15 +50,42 @@ public final class BackupVerifyCommand implements Callable<Integer> {
     @Parameters(paramLabel = "LOCATION", description = LocationOptions.DESCRIPTION)
     private String location = "";
 
+    @Option(
+            names = "--max-age",
+            paramLabel = "<duration>",
+            description = "Fail if the newest point is older, as it is when the agent has died.")
+    private @Nullable String maxAge;
+
+    /** The newest point, and its age when the command began. */
+    private @Nullable Instant newest;
+
+    private long ageSeconds;
+
     public BackupVerifyCommand(ToolContext context) {
         this.context = context;
     }
 
     @Override
     public Integer call() {
+        Duration allowed = maxAge == null ? null : FlagDuration.of("--max-age", maxAge);
         List<String> problems =
                 options.use(
                         location, (shelf, key) -> verify(Catalog.read(Location.open(shelf, key))));
+        Map<String, Object> summary = new TreeMap<>(Map.of("problems", problems));
+        String age = "";
+        if (newest != null) {
+            summary.put("newest", newest.toString());
+            summary.put("ageSeconds", ageSeconds);
+            age =
+                    "newest point is %s, %s %s"
+                            .formatted(
+                                    Times.show(newest, ZoneId.systemDefault()),
+                                    GoDuration.text(Duration.ofSeconds(Math.abs(ageSeconds))),
+                                    ageSeconds < 0 ? "in the future" : "ago");
+            if (allowed != null && Math.abs(ageSeconds) > allowed.toSeconds()) {
+                problems.add("the %s; --max-age is %s".formatted(age, maxAge));
+            }
+        }
         var table = new TextTable("base", "revision", "last revision", "compared", "ok");
         List<Object> bases = new ArrayList<>();
         for (Verification.Result result : results) {
@@ -62,22 +98,28 @@ public final class BackupVerifyCommand implements Callable<Integer> {
             bases.add(fields);
             table.row(fields.values().toArray());
         }
+        summary.put("bases", bases);
         context.console()
                 .print(
                         switch (output.form()) {
                             case simple ->
-                                    problems.isEmpty() ? "The backup can be restored.\n" : "";
+                                    problems.isEmpty()
+                                            ? "The %s.\nThe backup can be restored.\n"
+                                                    .formatted(age)
+                                            : "";
                             case table -> table.toString();
-                            case json ->
-                                    JsonText.line(
-                                            new TreeMap<>(
-                                                    Map.of("bases", bases, "problems", problems)));
+                            case json -> JsonText.line(summary);
                         });
         problems.forEach(context.console()::error);
         return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }
 
     private List<String> verify(Catalog catalog) throws IOException {
+        if (!catalog.chapters().isEmpty()) {
+            SegmentHeader last = catalog.chapters().get(catalog.chapters().size() - 1);
+            newest = RestorePoint.secondBefore(last.getLastMark().getTimeMillis());
+            ageSeconds = Duration.between(newest, Instant.now()).toSeconds();
+        }
         try (WorkDirectory room = work.open();
                 var shown = new ReplayProgress(progress, context)) {
             Verification.run(

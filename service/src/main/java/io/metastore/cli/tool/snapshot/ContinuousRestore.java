@@ -10,14 +10,13 @@ import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.datadir.RestoredDirectory;
 import io.metastore.datadir.RestoredState;
+import io.metastore.feed.RevisionJump;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code snapshot restore} does and says for a continuous backup. Used once. */
 final class ContinuousRestore {
-    private static final long BUMP = 1_000_000_000;
-
     private final ToolContext context;
     private final PointOptions wanted;
     private final @Nullable Long givenBump;
@@ -26,6 +25,7 @@ final class ContinuousRestore {
     private long timeline;
     private long bump;
     private String fixed = "";
+    private boolean exactUsers;
 
     /**
      * @param givenBump null for the default
@@ -49,6 +49,8 @@ final class ContinuousRestore {
             throws IOException {
         Catalog catalog = Catalog.read(location);
         RestorePoint point = wanted.find(catalog, context.console());
+        point.lackOfUsers().ifPresent(lack -> wanted.warn(lack, context.console()));
+        exactUsers = point.lackOfUsers().isEmpty();
         revision = point.revision();
         timeline = point.chapter().getTimeline();
         fixed = wanted.fixed(point);
@@ -58,8 +60,7 @@ final class ContinuousRestore {
                             + fixed);
         }
         long highest = catalog.head().header().getHighestRevision();
-        // A round number stays the same for all members while the old cluster goes on.
-        bump = givenBump == null ? (highest / BUMP + 2) * BUMP - revision : givenBump;
+        bump = givenBump == null ? RevisionJump.from(highest) - revision : givenBump;
         if (bump > 0 && bump <= highest - revision) {
             context.console()
                     .error(
@@ -78,6 +79,7 @@ final class ContinuousRestore {
         fields.put("timeline", timeline);
         fields.put("restoredRevision", revision);
         fields.put("bumpRevision", bump);
+        fields.put("warnings", wanted.warnings());
     }
 
     /**
@@ -92,7 +94,9 @@ final class ContinuousRestore {
                                         bump == 0
                                                 ? ""
                                                 : " The revision was raised, so that watchers start over.")
-                        + "Users, roles and passwords are those of that moment, too.\n";
+                        + (exactUsers
+                                ? "Users, roles and passwords are those of that moment, too.\n"
+                                : "");
         return severalMembers
                 ? notes
                         + "Restore %s with exactly these flags, then start each member:%n  %s --bump-revision %d%s%n"

@@ -9,9 +9,9 @@ import io.metastore.continuous.Location;
 import io.metastore.continuous.Shelf;
 import io.metastore.s3.ObjectLocation;
 import io.metastore.s3.ObjectStoreException;
+import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,10 +52,9 @@ public final class LocationOptions {
         if (!noObject || !ObjectLocation.isMeant(name)) {
             return false;
         }
-        try (Shelf shelf = shelf(name);
-                InputStream format = shelf.open(Location.FORMAT)) {
-            return format != null;
-        } catch (IOException | ObjectStoreException | ToolUsageException unknown) {
+        try (Shelf shelf = shelf(name)) {
+            return Location.isAt(shelf);
+        } catch (IOException | ExplainedFailure | ToolUsageException unknown) {
             return false;
         }
     }
@@ -76,7 +75,8 @@ public final class LocationOptions {
         }
     }
 
-    private @Nullable BackupKey key() {
+    /** Null without {@code --key-file}. */
+    public @Nullable BackupKey key() {
         try {
             return keyFile == null ? null : BackupKey.read(keyFile);
         } catch (IOException e) {
@@ -84,7 +84,8 @@ public final class LocationOptions {
         }
     }
 
-    private Shelf shelf(String location) {
+    /** The caller closes it. */
+    public Shelf shelf(String location) {
         if (location.matches("s3://[^/]+(/.*)?")) {
             return new BucketShelf(location.replaceFirst("/+$", "") + "/", s3.open());
         }

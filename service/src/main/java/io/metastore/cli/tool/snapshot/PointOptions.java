@@ -10,11 +10,18 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options that choose a moment of a continuous backup. */
 final class PointOptions {
+    private static final DateTimeFormatter SEEN =
+            DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
+
     @Option(
             names = "--to-time",
             paramLabel = "<time>",
@@ -35,6 +42,18 @@ final class PointOptions {
             paramLabel = "<n>",
             description = "The timeline, if several have the revision (see backup list).")
     private long timeline;
+
+    private final List<String> warnings = new ArrayList<>();
+
+    /** Says what the point lacks. */
+    void warn(String lack, Console console) {
+        warnings.add(lack);
+        console.error("warning: " + lack);
+    }
+
+    List<String> warnings() {
+        return warnings;
+    }
 
     boolean areGiven() {
         return time != null || revision != null || timeline != 0;
@@ -62,11 +81,20 @@ final class PointOptions {
                         : instant;
         console.err()
                 .printf(
-                        "%s%s of timeline %d.%n",
+                        "%s%s of timeline %d%s.%n",
                         instant == null ? "The newest point: " : "",
                         Times.chosen(shown, ZoneId.systemDefault(), point.revision()),
-                        point.chapter().getTimeline())
+                        point.chapter().getTimeline(),
+                        instant == null
+                                ? ""
+                                : ", as the agent saw it at "
+                                        + SEEN.format(
+                                                Instant.ofEpochMilli(point.timeMillis())
+                                                        .atZone(ZoneId.systemDefault())))
                 .flush();
+        if (instant != null) {
+            point.lackOfKeys(instant).ifPresent(lack -> warn(lack, console));
+        }
         return point;
     }
 

@@ -6,13 +6,22 @@ import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.api.etcdserverpb.AuthGrpc;
+import io.metastore.api.etcdserverpb.AuthStatusRequest;
+import io.metastore.api.etcdserverpb.AuthStatusResponse;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolFailure;
-import io.metastore.cli.tool.feed.FeedBreak;
+import io.metastore.cli.tool.agent.Members;
+import io.metastore.feed.AccessVersion;
+import io.metastore.replication.Site;
+import io.metastore.replication.feed.FeedBreak;
+import io.metastore.replication.feed.Users;
+import io.metastore.replication.follower.LastChanges;
+import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -56,26 +65,22 @@ final class AlarmFence implements Fence {
     private boolean sawStop;
     private long waitedNanos;
 
+    /** The users before the alarm, if anybody may change them under it. */
+    private @Nullable AccessVersion unguardedUsers;
+
     AlarmFence(Sites sites, long sourceId, long targetId, Stop stop, Console console) {
         this.sites = sites;
         this.sourceId = sourceId;
         this.targetId = targetId;
         this.stop = stop;
         this.console = console;
-        members.addAll(sites.source().options().endpoints());
+        members.addAll(sites.from().endpoints());
     }
 
     /** Also finds the members that must stop. */
     @Override
     public List<String> plan() {
-        Site source = sites.source();
-        List<Member> all =
-                source.call(
-                        channel ->
-                                source.options()
-                                        .limited(ClusterGrpc.newBlockingStub(channel))
-                                        .memberList(MemberListRequest.getDefaultInstance())
-                                        .getMembersList());
+        List<Member> all = members(sites.source());
         Set<Long> reached = new HashSet<>();
         members.forEach(endpoint -> reach(endpoint, reached));
         for (Member member : all) {
@@ -105,6 +110,11 @@ final class AlarmFence implements Fence {
                                         .formatted(String.join(", ", unseen))));
     }
 
+    private static List<Member> members(Site etcd) {
+        return etcd.call(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance())
+                .getMembersList();
+    }
+
     /** Also for a member that was reached: a load balancer refuses as soon as the alarm is on. */
     private void watch(Endpoint advertised, long memberId, Set<Long> reached) {
         if (!members.contains(advertised) && reach(advertised, reached) == memberId) {
@@ -123,7 +133,7 @@ final class AlarmFence implements Fence {
     }
 
     private Probe probe(Endpoint endpoint) {
-        return Probe.of(sites.source().options(), endpoint, sourceId);
+        return Probe.of(sites.from(), endpoint, sourceId);
     }
 
     /**
@@ -154,7 +164,7 @@ final class AlarmFence implements Fence {
         return probe.presence() == Probe.Presence.GONE || (stop.trusted() && !probe.isRunning());
     }
 
-    private AlarmRequest alarm(AlarmRequest.AlarmAction action) {
+    private static AlarmRequest alarm(AlarmRequest.AlarmAction action, long targetId) {
         return AlarmRequest.newBuilder()
                 .setAction(action)
                 .setAlarm(AlarmType.CORRUPT)
@@ -180,23 +190,42 @@ final class AlarmFence implements Fence {
 
     @Override
     public void close() {
-        sites.source().alarm(alarm(AlarmRequest.AlarmAction.ACTIVATE));
+        Site etcd = sites.source();
+        if (unguardedUsers == null && etcd.memberStatus().getVersion().startsWith("3.5.")) {
+            AuthStatusResponse users =
+                    etcd.call(
+                            AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
+            unguardedUsers =
+                    users.getEnabled() ? Users.version(users.getAuthRevision(), true) : null;
+        }
+        sites.source().alarm(alarm(AlarmRequest.AlarmAction.ACTIVATE, targetId));
         if (!corrupt().equals(List.of(targetId))) {
             throw new Switch.GivenUp(
                     "etcd has another alarm CORRUPT, perhaps from a switch to another standby");
         }
     }
 
+    /** With an alarm, etcd 3.5 no longer checks who changes users and roles. */
+    private void requireSameUsers(StandbyStatusResponse standby) {
+        if (unguardedUsers != null && !unguardedUsers.equals(Users.version(standby))) {
+            throw new Switch.GivenUp(
+                    "users or roles were changed under the alarm, when etcd 3.5 lets any client do that. Check them in etcd before you switch again; the standby has the same");
+        }
+    }
+
     /** The alarm does not block changes of users, so the copy goes on while etcd responds. */
     @Override
-    public StandbyStatusResponse awaitEnd(Epoch epoch, Runnable check)
-            throws FeedBreak, IOException, InterruptedException {
-        StandbyStatusResponse all = epoch.catchUp(check);
+    public StandbyStatusResponse awaitEnd(LastChanges copy, Runnable check)
+            throws FeedBreak, IOException {
+        StandbyStatusResponse all = copy.catchUp(check);
+        requireSameUsers(all);
         var seal = Site.change(Action.SEAL, all).setRevision(all.getRevision());
         long sealedAfter = sites.target().changeMode(seal).getState().getSequence();
         announce();
         boolean copying = true;
-        for (long start = System.nanoTime() - waitedNanos; ; Thread.sleep(POLL_MILLIS)) {
+        for (long start = System.nanoTime() - waitedNanos;
+                ;
+                sites.source().host().sleep(POLL_MILLIS)) {
             List<Probe> probes = members.stream().map(this::probe).toList();
             if (probes.stream().anyMatch(each -> each.header().getRevision() > all.getRevision())) {
                 throw new Switch.GivenUp(WRITTEN);
@@ -217,9 +246,9 @@ final class AlarmFence implements Fence {
                 throw new Switch.GivenUp(
                         "--stop-command has failed with exit code " + stopping.exitValue());
             }
-            copying = copyAgain(epoch, copying, probes);
+            copying = copyAgain(copy, copying, probes);
         }
-        StandbyStatusResponse last = epoch.flush();
+        StandbyStatusResponse last = copy.flush();
         // If etcd has stopped at once, the last import is older than the seal.
         if (last.getState().getSequence() > sealedAfter && !last.getState().getSealed()) {
             throw new Switch.GivenUp(WRITTEN);
@@ -259,24 +288,24 @@ final class AlarmFence implements Fence {
     }
 
     /** Returns whether the feed is still open. It ends when its member stops. */
-    private boolean copyAgain(Epoch epoch, boolean copying, List<Probe> probes)
-            throws FeedBreak, IOException, InterruptedException {
+    private boolean copyAgain(LastChanges copy, boolean copying, List<Probe> probes)
+            throws FeedBreak, IOException {
         List<Endpoint> running =
                 probes.stream().filter(Probe::isRunning).map(Probe::endpoint).toList();
         if (running.isEmpty() || hasLostMajority(probes)) {
             return false;
         }
         // They need not be among those of --from.
-        try (var rest = new Site(sites.source().options().at(running))) {
+        try (var rest = Members.site(sites.from().at(running))) {
             if (!corrupt(rest).contains(targetId)) {
                 throw new Switch.GivenUp("the alarm of etcd has been disarmed");
             }
             if (!copying) {
-                epoch.open(sites.source().connection().channel());
+                copy.open();
             }
-            epoch.catchUp(() -> {});
+            requireSameUsers(copy.catchUp(() -> {}));
             return true;
-        } catch (ToolFailure stops) {
+        } catch (ExplainedFailure stops) {
             return false;
         }
     }
@@ -284,9 +313,27 @@ final class AlarmFence implements Fence {
     @Override
     public void open(Runnable cancel) {
         cancel.run();
-        sites.source().alarm(alarm(AlarmRequest.AlarmAction.DEACTIVATE));
+        sites.source().alarm(alarm(AlarmRequest.AlarmAction.DEACTIVATE, targetId));
         if (!corrupt().isEmpty()) {
             throw new Switch.GivenUp("etcd has another alarm CORRUPT");
         }
+    }
+
+    /** Disarms the alarms of switches, whose targets are no members. */
+    static void openWithoutTarget(Site etcd) {
+        List<Long> own = members(etcd).stream().map(Member::getID).toList();
+        for (long id : corrupt(etcd)) {
+            if (!own.contains(id)) {
+                etcd.alarm(alarm(AlarmRequest.AlarmAction.DEACTIVATE, id));
+            }
+        }
+        if (!corrupt(etcd).isEmpty()) {
+            throw new ToolFailure("a member of etcd has an alarm CORRUPT of its own");
+        }
+    }
+
+    /** Whether the alarm of a switch, or another one, blocks its writes. */
+    static boolean isBlocked(Site etcd) {
+        return !corrupt(etcd).isEmpty();
     }
 }

@@ -1,7 +1,8 @@
 package io.metastore.cli.tool.standby;
 
 import io.metastore.api.admin.StandbyStatusResponse;
-import io.metastore.cli.tool.feed.FeedBreak;
+import io.metastore.replication.feed.FeedBreak;
+import io.metastore.replication.follower.LastChanges;
 import java.io.IOException;
 import java.util.List;
 
@@ -26,8 +27,7 @@ interface Fence {
      *
      * @return the status of the target with all changes
      */
-    StandbyStatusResponse awaitEnd(Epoch epoch, Runnable check)
-            throws FeedBreak, IOException, InterruptedException;
+    StandbyStatusResponse awaitEnd(LastChanges copy, Runnable check) throws FeedBreak, IOException;
 
     /**
      * Lets the source take writes again, and throws unless it does.

@@ -4,18 +4,23 @@ import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
-import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.agent.AgentOptions;
+import io.metastore.cli.tool.agent.StatusServer;
 import io.metastore.cli.tool.connection.ConnectionOptions;
-import io.metastore.cli.tool.feed.StatusServer;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.Location;
+import io.metastore.continuous.Shelf;
 import io.metastore.continuous.WorkDirectory;
+import io.metastore.replication.AgentLog;
+import io.metastore.replication.follower.Follower;
+import io.metastore.replication.follower.FollowerStatus;
+import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.net.URI;
+import java.io.UncheckedIOException;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,11 +42,15 @@ import picocli.CommandLine.Option;
             "Exits with 0 after a promotion, and with 3 if revisions are missing for good."
         })
 final class FollowCommand implements Callable<Integer> {
+    /** The exit code when a standby cannot go on, or does not keep up. */
+    static final int BROKEN = 3;
+
     private final ToolContext context;
 
     @Mixin private SourceOptions source = new SourceOptions();
     @Mixin private ConnectionOptions target = new ConnectionOptions();
     @Mixin private LocationOptions location = new LocationOptions();
+    @Mixin private AgentOptions running = new AgentOptions();
     @Mixin private WorkOption work = new WorkOption();
 
     @Option(
@@ -50,67 +59,56 @@ final class FollowCommand implements Callable<Integer> {
             description = "A continuous backup of the source, for revisions that it has compacted.")
     private String backup = "";
 
-    @Option(
-            names = "--spool-bytes",
-            paramLabel = "<n>",
-            description =
-                    "How many changes may wait in --work-dir during the first copy (8589934592).")
-    private long spoolBytes = 8L << 30;
-
-    @Option(
-            names = "--listen-metrics-url",
-            paramLabel = "<url>",
-            description = "Serve /metrics and /readyz here, such as http://127.0.0.1:2381.")
-    private @Nullable URI listen;
-
     FollowCommand(ToolContext context) {
         this.context = context;
     }
 
     @Override
     public Integer call() {
-        if (spoolBytes <= 0) {
-            throw new ToolUsageException("--spool-bytes must be positive");
-        }
-        var status = new FollowerStatus(context.console(), spoolBytes);
+        long spoolBytes = running.spoolBytes();
         try (Sites sites = Sites.of(source, target);
-                StatusServer server = StatusServer.at(listen, status);
+                var opened = new OpenedBackup();
                 WorkDirectory directory = work.open();
                 var unused = new ExitHook(directory::close)) {
-            if (server != null) {
-                status.log.log("serving /metrics and /readyz on port " + server.port());
+            AgentLog log = AgentOptions.log(sites.source(), context.console());
+            var status = new FollowerStatus(sites.source().host(), log, spoolBytes);
+            try (StatusServer unusedServer = running.serve(status, log)) {
+                opened.check(log);
+                var follower =
+                        new Follower(
+                                sites.source(), sites.target(), opened, directory.path(), status);
+                return follower.run() ? ExitCode.OK : BROKEN;
             }
-            checkBackup(status);
-            return new Follower(sites, this::fill, directory.path(), status).run();
         } catch (IOException e) {
             throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
-        } catch (InterruptedException stopped) {
+        } catch (CancellationException interrupted) {
             return ExitCode.OK;
         }
     }
 
-    /** A wrong key should show now, but a location that is away must not stop the follower. */
-    private void checkBackup(FollowerStatus status) {
-        try {
-            if (!backup.isEmpty()) {
-                location.use(backup, Location::open);
-            }
-        } catch (ToolFailure e) {
-            status.log.failed("read --backup", e);
-        }
-    }
+    /** The location of {@code --backup}. */
+    private final class OpenedBackup implements Follower.Backup, AutoCloseable {
+        private final @Nullable Shelf shelf = backup.isEmpty() ? null : location.shelf(backup);
 
-    private boolean fill(Epoch epoch) {
-        return !backup.isEmpty()
-                && location.use(
-                        backup,
-                        (shelf, key) -> {
-                            try {
-                                return BackupGap.fill(Location.open(shelf, key), epoch);
-                            } catch (InterruptedException e) {
-                                Thread.currentThread().interrupt();
-                                throw new InterruptedIOException();
-                            }
-                        });
+        /** A wrong key should show now, but a location that is away must not stop the follower. */
+        void check(AgentLog log) {
+            try {
+                var unused = open();
+            } catch (IOException | UncheckedIOException | ExplainedFailure e) {
+                log.failed("read --backup", e);
+            }
+        }
+
+        @Override
+        public @Nullable Location open() throws IOException {
+            return shelf == null ? null : Location.open(shelf, location.key());
+        }
+
+        @Override
+        public void close() {
+            if (shelf != null) {
+                shelf.close();
+            }
+        }
     }
 }

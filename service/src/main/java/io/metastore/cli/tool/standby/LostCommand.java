@@ -1,7 +1,9 @@
 package io.metastore.cli.tool.standby;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.admin.Promotion;
 import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeResponse;
@@ -15,7 +17,9 @@ import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionOptions;
-import io.metastore.cli.tool.feed.Replies;
+import io.metastore.replication.Site;
+import io.metastore.replication.feed.PastEvents;
+import io.metastore.replication.follower.Promotions;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -33,7 +37,8 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "  metastore standby lost --from old:2379 --endpoints new:2379 > lost.json",
-            "  metastore import --endpoints new:2379 < lost.json"
+            "Remove the lines whose keys the new primary has changed since, and write the others:",
+            "  metastore import --overwrite --endpoints new:2379 < lost.json"
         })
 final class LostCommand implements Callable<Integer> {
     private static final int PAGE_KEYS = 2000;
@@ -63,7 +68,7 @@ final class LostCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         if (after < 0) {
             throw new ToolUsageException("--after-revision must be positive");
         }
@@ -71,6 +76,11 @@ final class LostCommand implements Callable<Integer> {
             Site old = sites.source();
             ResponseHeader now = old.memberStatus().getHeader();
             long common = after > 0 ? after : promotedAt(sites, now.getClusterId());
+            if (after > 0 && isSuccessor(old)) {
+                throw new ToolFailure(
+                        "%s is the cluster that was promoted at revision %d; --from names the old primary"
+                                .formatted(old, after));
+            }
             long last = now.getRevision();
             note("changes of users and roles are not shown");
             if (last <= common) {
@@ -106,8 +116,19 @@ final class LostCommand implements Callable<Integer> {
         context.console().err().printf("%s%n", line).flush();
     }
 
+    private boolean isSuccessor(Site site) {
+        Promotion promotion = site.state().getPromotion();
+        return promotion.getForced() && promotion.getRevision() == after;
+    }
+
     private static long promotedAt(Sites sites, long oldId) {
-        StandbyState state = sites.target().status().getState();
+        StandbyStatusResponse target = sites.target().status();
+        StandbyState state = target.getState();
+        if (Promotions.succeeds(sites.source().state(), target.getClusterId(), state)) {
+            throw new ToolFailure(
+                    "%s is the cluster that was promoted, so the flags are swapped. Run metastore standby lost --from %s --endpoints %s"
+                            .formatted(sites.source(), sites.target(), sites.source()));
+        }
         if (!state.hasPromotion() || state.getPrimaryClusterId() != oldId) {
             throw new ToolFailure(
                     "%s was not promoted from %s; name the last common revision with --after-revision"
@@ -135,14 +156,14 @@ final class LostCommand implements Callable<Integer> {
     /** The present keys show what has changed, even if the history is gone. */
     private void printKeys(Site old, long common, long last) {
         var at = RangeRequest.newBuilder().setRevision(last).setSerializable(true).build();
-        ByteString from = Replies.ALL;
+        ByteString from = Site.ALL;
         for (boolean more = true; more; ) {
             RangeResponse page =
                     range(
                             old,
                             at.toBuilder()
                                     .setKey(from)
-                                    .setRangeEnd(Replies.ALL)
+                                    .setRangeEnd(Site.ALL)
                                     .setKeysOnly(true)
                                     .setLimit(PAGE_KEYS)
                                     .build());
@@ -153,14 +174,13 @@ final class LostCommand implements Callable<Integer> {
                     context.console().out().print(FileCommands.line(version));
                     keys++;
                 }
-                from = key.getKey().concat(Replies.ALL);
+                from = key.getKey().concat(Site.ALL);
             }
             more = page.getMore();
         }
     }
 
     private static RangeResponse range(Site site, RangeRequest request) {
-        return site.call(
-                channel -> site.options().limited(KVGrpc.newBlockingStub(channel)).range(request));
+        return site.call(KVGrpc.getRangeMethod(), request);
     }
 }

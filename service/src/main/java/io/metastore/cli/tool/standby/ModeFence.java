@@ -3,7 +3,9 @@ package io.metastore.cli.tool.standby;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyStatusResponse;
-import io.metastore.cli.tool.feed.FeedBreak;
+import io.metastore.replication.Site;
+import io.metastore.replication.feed.FeedBreak;
+import io.metastore.replication.follower.LastChanges;
 import java.io.IOException;
 import java.util.List;
 
@@ -37,9 +39,9 @@ record ModeFence(Sites sites, long targetId) implements Fence {
     }
 
     @Override
-    public StandbyStatusResponse awaitEnd(Epoch epoch, Runnable check)
-            throws FeedBreak, IOException, InterruptedException {
-        return epoch.catchUp(check);
+    public StandbyStatusResponse awaitEnd(LastChanges copy, Runnable check)
+            throws FeedBreak, IOException {
+        return copy.catchUp(check);
     }
 
     /** The epoch of the source is read before the target is cancelled (ADR 0060). */

@@ -1,12 +1,24 @@
 package io.metastore.cli.tool.standby;
 
+import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.replication.Site;
+import java.util.List;
 
-/** The cluster that has the data, and the one that copies it. */
-record Sites(Site source, Site target) implements AutoCloseable {
-    static Sites of(SourceOptions from, ConnectionOptions target) {
-        ConnectionOptions source = from.with(target);
-        return new Sites(Site.ofSource(source), Site.ofStandby(target, source));
+/**
+ * The cluster that has the data, and the one that copies it.
+ *
+ * @param from the flags of the source
+ */
+record Sites(Site source, Site target, ConnectionOptions from) implements AutoCloseable {
+    static Sites of(SourceOptions options, ConnectionOptions given) {
+        ConnectionOptions from = options.with(given);
+        ConnectionOptions to = options.target(given);
+        // A standby has the users of its primary, from the first copy on.
+        return new Sites(
+                new Members(List.of(from), "--from-").site(),
+                new Members(List.of(to, to.withUserOf(from)), "--").site(),
+                from);
     }
 
     @Override

@@ -54,6 +54,24 @@ final class SourceOptions {
                     "Password of --from-user. METASTORE_FROM_PASSWORD keeps it out of the process list.")
     private String password = "";
 
+    @Option(
+            names = "--from-password-file",
+            paramLabel = "<file>",
+            description = "Like --password-file, for the source.")
+    private String passwordFile = "";
+
+    @Option(
+            names = "--to",
+            split = ",",
+            paramLabel = "<url>",
+            description = "Client URLs of the other cluster, in place of --endpoints.")
+    private List<Endpoint> others = List.of();
+
+    /** The options of the other cluster. */
+    ConnectionOptions target(ConnectionOptions given) {
+        return others.isEmpty() ? given : given.at(others);
+    }
+
     /** The options of the source, with the timeouts of the target. */
     ConnectionOptions with(ConnectionOptions target) {
         if (endpoints.isEmpty()) {
@@ -62,8 +80,12 @@ final class SourceOptions {
         if (certificate.isEmpty() != key.isEmpty()) {
             throw new ToolUsageException("--from-cert and --from-key must be used together");
         }
-        if (!user.isEmpty() && password.isEmpty() && !user.contains(":")) {
-            throw new ToolUsageException("--from-user needs a password; use --from-password");
+        if (!user.isEmpty()
+                && password.isEmpty()
+                && passwordFile.isEmpty()
+                && !user.contains(":")) {
+            throw new ToolUsageException(
+                    "--from-user needs a password; set METASTORE_FROM_PASSWORD, or use --from-password-file");
         }
         Map<String, String> flags =
                 Map.of(
@@ -80,7 +102,9 @@ final class SourceOptions {
                         "user",
                         user,
                         "password",
-                        password);
+                        password,
+                        "password-file",
+                        passwordFile);
         return target.forOther(endpoints, name -> flags.getOrDefault(name, ""));
     }
 }

@@ -12,8 +12,11 @@ import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.log.ControlCharacters;
+import io.metastore.replication.Site;
+import io.metastore.text.ExplainedFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -45,8 +48,10 @@ public final class StandbyCommands {
 
     @Command(
             name = "status",
-            description =
-                    "Shows whether a cluster is a primary or a standby, and how far it is behind.")
+            description = {
+                "Shows whether a cluster is a primary or a standby, and how far it is behind.",
+                "The exit code is 3 if a standby is more than 10 s behind, or cannot follow any more.%n"
+            })
     private static final class Show implements Callable<Integer> {
         private final ToolContext context;
 
@@ -59,10 +64,11 @@ public final class StandbyCommands {
 
         @Override
         public Integer call() {
-            try (var site = new Site(cluster)) {
-                context.console().print(text(site.status()));
+            try (var site = Members.site(cluster)) {
+                StandbyStatusResponse status = site.status();
+                context.console().print(text(status));
+                return StandbyText.keepsUp(status) ? ExitCode.OK : FollowCommand.BROKEN;
             }
-            return ExitCode.OK;
         }
 
         private String text(StandbyStatusResponse status) {
@@ -129,11 +135,17 @@ public final class StandbyCommands {
                 throw new ToolUsageException(
                         "promote loses the changes that have not arrived, and cannot stop the old primary. Add --accept-data-loss, or use standby switch while the primary runs");
             }
-            try (var site = new Site(cluster)) {
+            try (var site = Members.site(cluster)) {
                 StandbyStatusResponse before = silent(site);
                 if (before.getState().getMode() == Mode.PRIMARY) {
                     context.console().print(site + " is a primary already.\n");
                     return ExitCode.OK;
+                }
+                if (!before.getState().getObstacle().isEmpty()) {
+                    context.console()
+                            .error(
+                                    "warning: the standby had ceased to follow: "
+                                            + before.getState().getObstacle());
                 }
                 if (!twoPrimaries && before.getState().getMode() == Mode.STANDBY) {
                     requireNoPrimary(before.getState());
@@ -198,9 +210,9 @@ public final class StandbyCommands {
         }
 
         private static boolean isStandby(ConnectionOptions member) {
-            try (var other = new Site(member)) {
+            try (var other = Members.site(member)) {
                 return other.status().getState().getMode() != Mode.PRIMARY;
-            } catch (ToolFailure unknown) {
+            } catch (ExplainedFailure unknown) {
                 return false;
             }
         }

@@ -5,7 +5,7 @@ import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.cli.tool.JsonText;
-import io.metastore.text.ByteSize;
+import io.metastore.replication.follower.FollowerStatus;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -16,17 +16,17 @@ import org.jspecify.annotations.Nullable;
 final class StandbyText {
     private StandbyText() {}
 
-    static String loaded(StandbyState state) {
-        return state.getBaseBytes() == 0
-                ? "waiting for the snapshot"
-                : "loaded %s of %s"
-                        .formatted(
-                                ByteSize.text(state.getLoadedBytes()),
-                                ByteSize.text(state.getBaseBytes()));
-    }
-
     static String mode(StandbyState state) {
         return state.getMode().name().toLowerCase(Locale.ROOT);
+    }
+
+    /** False for a standby that has given up or is far behind. */
+    static boolean keepsUp(StandbyStatusResponse status) {
+        StandbyState state = status.getState();
+        return state.getMode() == Mode.PRIMARY
+                || (state.getObstacle().isEmpty()
+                        && (state.getMode() == Mode.LOADING
+                                || status.getLagMillis() <= FollowerStatus.LAG_MILLIS_MAX));
     }
 
     static String lag(StandbyStatusResponse status) {
@@ -45,7 +45,9 @@ final class StandbyText {
         facts.put("revision", Long.toString(status.getRevision()));
         if (state.getMode() != Mode.PRIMARY) {
             facts.put("primary", state.getPrimary());
-            facts.put("behind", state.getMode() == Mode.LOADING ? loaded(state) : lag(status));
+            facts.put(
+                    "behind",
+                    state.getMode() == Mode.LOADING ? FollowerStatus.loaded(state) : lag(status));
             facts.put("follower", status.getFollowing() ? "imports" : "nothing arrives");
         }
         if (state.getYielded()) {

@@ -6,8 +6,12 @@ import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
-import io.metastore.cli.tool.ToolFailure;
-import io.metastore.cli.tool.feed.FeedBreak;
+import io.metastore.replication.Site;
+import io.metastore.replication.feed.FeedBreak;
+import io.metastore.replication.follower.Epoch;
+import io.metastore.replication.follower.ImportSender;
+import io.metastore.replication.follower.LastChanges;
+import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,16 +67,16 @@ final class Switch {
     }
 
     /** Returns the exit code. */
-    int run(Duration timeout, Path work) throws InterruptedException {
+    int run(Duration timeout, Path work) {
         deadlineNanos = System.nanoTime() + timeout.toNanos();
         try {
             while (true) {
                 try {
                     return switched(attempt(timeout, work));
-                } catch (ToolFailure | ImportSender.Displaced | IOException e) {
+                } catch (ExplainedFailure | ImportSender.Displaced | IOException e) {
                     lastFailure = String.valueOf(e.getMessage());
                     checkTime();
-                    Thread.sleep(RETRY_MILLIS);
+                    sites.source().host().sleep(RETRY_MILLIS);
                 }
             }
         } catch (GivenUp | FeedBreak | Epoch.Rejected e) {
@@ -82,7 +86,7 @@ final class Switch {
     }
 
     private StandbyStatusResponse attempt(Duration timeout, Path work)
-            throws FeedBreak, IOException, InterruptedException {
+            throws FeedBreak, IOException {
         StandbyStatusResponse seen = sites.target().status();
         if (isPromoted(seen.getState(), sourceId)) {
             return seen;
@@ -94,17 +98,17 @@ final class Switch {
         if (fence instanceof AlarmFence etcd && etcd.hasStoppedSealed(seen.getState())) {
             return promote(seen);
         }
-        try (var epoch = new Epoch(sites, sourceId, seen, work)) {
-            epoch.open(sites.source().acceptingStandby());
+        try (var copy = new LastChanges(sites.source(), sites.target(), seen, work)) {
+            copy.open();
             // The slow parts come before the pause: connections, the list of leases, the users.
-            epoch.catchUp(this::checkTime);
+            copy.catchUp(this::checkTime);
             if (!paused) {
                 paused = true;
                 pausedNanos = System.nanoTime();
                 deadlineNanos = pausedNanos + timeout.toNanos();
             }
             fence.close();
-            return promote(fence.awaitEnd(epoch, this::checkTime));
+            return promote(fence.awaitEnd(copy, this::checkTime));
         }
     }
 
@@ -163,7 +167,7 @@ final class Switch {
                         requireStandby(target.getState());
                         sites.target().changeMode(Site.change(Action.CANCEL, target));
                     });
-        } catch (ToolFailure | GivenUp e) {
+        } catch (ExplainedFailure | GivenUp e) {
             console.error(
                     "cannot undo the switch: %s\nWrites may be blocked. Repeat the command to finish it, or add --abort to undo it."
                             .formatted(e.getMessage()));

@@ -9,6 +9,9 @@ import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.HashKVResponse;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.cli.tool.ToolFailure;
+import io.metastore.replication.Site;
+import io.metastore.replication.follower.Epoch;
+import io.metastore.replication.follower.FollowerStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -74,7 +77,7 @@ final class SwitchChecks {
                 }
                 return target.getRevision();
             }
-            Thread.sleep(Epoch.PACE.period().toMillis());
+            Thread.sleep(Epoch.PERIOD_MILLIS);
         }
         throw new ToolFailure(
                 "the hashes cannot be compared, because the clusters have not compacted the same revisions. Is metastore standby follow running?");
@@ -83,20 +86,18 @@ final class SwitchChecks {
     /** Null if the member does not have the revision. */
     private static @Nullable HashKVResponse hash(Site site, long revision) {
         site.avoidLeader();
-        return site.call(
-                        channel -> {
+        var request = HashKVRequest.newBuilder().setRevision(revision).build();
+        return site.<Optional<HashKVResponse>>repeat(
+                        () -> {
                             try {
                                 return Optional.of(
-                                        MaintenanceGrpc.newBlockingStub(channel)
-                                                .withDeadlineAfter(
-                                                        HASH_MINUTES_MAX, TimeUnit.MINUTES)
-                                                .hashKV(
-                                                        HashKVRequest.newBuilder()
-                                                                .setRevision(revision)
-                                                                .build()));
+                                        site.await(
+                                                site.send(
+                                                        MaintenanceGrpc.getHashKVMethod(), request),
+                                                TimeUnit.MINUTES.toMillis(HASH_MINUTES_MAX)));
                             } catch (StatusRuntimeException e) {
                                 if (e.getStatus().getCode() == Status.Code.OUT_OF_RANGE) {
-                                    return Optional.<HashKVResponse>empty();
+                                    return Optional.empty();
                                 }
                                 throw e;
                             }

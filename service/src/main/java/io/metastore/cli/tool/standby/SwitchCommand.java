@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.standby;
 
+import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
@@ -12,6 +13,8 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.WorkDirectory;
+import io.metastore.replication.Site;
+import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.time.Duration;
@@ -56,6 +59,12 @@ final class SwitchCommand implements Callable<Integer> {
     private boolean abort;
 
     @Option(
+            names = "--target-gone",
+            description =
+                    "With --abort: do not ask the standby. You vouch that it never takes writes again.")
+    private boolean targetGone;
+
+    @Option(
             names = "--skip-hash-check",
             description =
                     "Do not compare all data first. That reads it, and can delay the writes of etcd.")
@@ -96,52 +105,103 @@ final class SwitchCommand implements Callable<Integer> {
         if (abort && dryRun) {
             throw new ToolUsageException("--abort and --dry-run exclude each other");
         }
+        if (targetGone && !abort) {
+            throw new ToolUsageException("--target-gone needs --abort");
+        }
         try (Sites sites = Sites.of(source, target)) {
+            return targetGone ? abortAlone(sites.source()) : withTarget(sites);
+        }
+    }
+
+    /** Exit code 1 promises that the source takes writes, unless the target does. */
+    private int withTarget(Sites sites) throws InterruptedException {
+        boolean promoted = false;
+        try {
             StandbyStatusResponse standby = sites.target().status();
-            StandbyState state = standby.getState();
-            if (state.getMode() == Mode.PRIMARY) {
-                return alreadyPrimary(sites, state);
-            }
-            if (state.getMode() == Mode.LOADING || state.getYielded()) {
-                throw new ToolFailure(
-                        "%s does not follow yet. Run metastore standby follow until it has caught up"
-                                .formatted(sites.target()));
-            }
-            long sourceId = state.getPrimaryClusterId();
-            var etcd =
-                    new AlarmFence(
-                            sites,
-                            sourceId,
-                            standby.getClusterId(),
-                            new AlarmFence.Stop(stopCommand, stopTimeout, sourceStopped),
-                            context.console());
-            boolean stopped = !abort && etcd.hasStoppedSealed(state);
-            Fence fence =
-                    stopped || isEtcd(sites, state)
-                            ? etcd
-                            : new ModeFence(sites, standby.getClusterId());
-            var change = new Switch(sites, state, fence, context.console());
-            if (abort) {
-                return change.undo(ExitCode.OK);
-            }
-            describe(sites, standby, stopped ? null : fence);
-            if (dryRun) {
-                return ExitCode.OK;
-            }
-            confirm();
-            var reminder =
-                    new ExitHook(
-                            () ->
-                                    context.console()
-                                            .error(
-                                                    "interrupted; writes may be blocked. Repeat the command, or undo it with --abort"));
-            try (reminder;
-                    WorkDirectory directory = work.open()) {
-                return change.run(timeout, directory.path());
-            }
+            promoted = standby.getState().getMode() == Mode.PRIMARY;
+            return promoted ? alreadyPrimary(sites, standby.getState()) : run(sites, standby);
         } catch (Switch.Undecided e) {
             context.console().error("writes are still blocked: " + e.getMessage());
             return Switch.BLOCKED;
+        } catch (ExplainedFailure e) {
+            if (promoted || takesWrites(sites.source())) {
+                throw e;
+            }
+            context.console()
+                    .error(
+                            "%s\nWrites may be blocked. Repeat the command to finish the switch, or add --abort to undo it; if the standby is lost for good, --abort --target-gone."
+                                    .formatted(e.getMessage()));
+            return Switch.BLOCKED;
+        }
+    }
+
+    private static boolean takesWrites(Site source) {
+        try {
+            source.requirePrimary();
+            return !AlarmFence.isBlocked(source);
+        } catch (ExplainedFailure unknown) {
+            return false;
+        }
+    }
+
+    private int abortAlone(Site source) {
+        try {
+            StandbyStatusResponse status = source.statusUnlessEtcd();
+            if (status == null) {
+                AlarmFence.openWithoutTarget(source);
+            } else if (status.getState().getYielded()) {
+                source.changeMode(Site.change(Action.RESUME, status));
+            }
+            source.requirePrimary();
+        } catch (ExplainedFailure e) {
+            context.console().error("writes may be blocked: " + e.getMessage());
+            return Switch.BLOCKED;
+        }
+        context.console()
+                .print(
+                        "%s takes writes. Empty the data directories of its standby before that runs again.\n"
+                                .formatted(source));
+        return ExitCode.OK;
+    }
+
+    private int run(Sites sites, StandbyStatusResponse standby) throws InterruptedException {
+        StandbyState state = standby.getState();
+        if (state.getMode() == Mode.LOADING || state.getYielded()) {
+            throw new ToolFailure(
+                    "%s does not follow yet. Run metastore standby follow until it has caught up"
+                            .formatted(sites.target()));
+        }
+        long sourceId = state.getPrimaryClusterId();
+        var etcd =
+                new AlarmFence(
+                        sites,
+                        sourceId,
+                        standby.getClusterId(),
+                        new AlarmFence.Stop(stopCommand, stopTimeout, sourceStopped),
+                        context.console());
+        boolean stopped = !abort && etcd.hasStoppedSealed(state);
+        Fence fence =
+                stopped || isEtcd(sites, state)
+                        ? etcd
+                        : new ModeFence(sites, standby.getClusterId());
+        var change = new Switch(sites, state, fence, context.console());
+        if (abort) {
+            return change.undo(ExitCode.OK);
+        }
+        describe(sites, standby, stopped ? null : fence);
+        if (dryRun) {
+            return ExitCode.OK;
+        }
+        confirm();
+        var reminder =
+                new ExitHook(
+                        () ->
+                                context.console()
+                                        .error(
+                                                "interrupted; writes may be blocked. Repeat the command, or undo it with --abort"));
+        try (reminder;
+                WorkDirectory directory = work.open()) {
+            return change.run(timeout, directory.path());
         } catch (IOException e) {
             throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
         }

@@ -1,0 +1,129 @@
+package io.metastore.replication.feed;
+
+import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.MaintenanceGrpc;
+import io.metastore.api.etcdserverpb.SnapshotRequest;
+import io.metastore.api.etcdserverpb.SnapshotResponse;
+import io.metastore.backup.BackupReader;
+import io.metastore.disk.BackupDigest;
+import io.metastore.feed.Access;
+import io.metastore.feed.Base;
+import io.metastore.replication.Responses;
+import io.metastore.replication.Site;
+import io.metastore.replication.Spool;
+import io.metastore.text.ExplainedFailure;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a snapshot while the feed goes on: for a base, or only for the users, whose passwords
+ * etcd's API does not show. It has its own thread and connection, so it outlasts that of the feed.
+ */
+final class SnapshotJob {
+    private static final int PARTS_AHEAD = 16;
+
+    /** A member may read its whole state before it sends the first part. */
+    private static final long FIRST_PART_MILLIS_MAX = 600_000;
+
+    private static final long PART_MILLIS_MAX = 60_000;
+
+    /**
+     * What the job has got.
+     *
+     * @param base null if only the users were wanted
+     * @param doneMillis by the steady clock
+     */
+    record Result(long revision, Access users, @Nullable Base base, long doneMillis) {}
+
+    /** The snapshot has at least what the cluster had then. */
+    final FeedReader.Sight after;
+
+    final CompletableFuture<Result> result;
+
+    /**
+     * The cluster may have been restored to this revision, while the snapshot has later ones of the
+     * history before.
+     */
+    long provenRevision = Long.MAX_VALUE;
+
+    /**
+     * Starts the job.
+     *
+     * @param site closed by the job
+     * @param keeper null if only the users are wanted
+     */
+    SnapshotJob(Site site, FeedReader.Sight after, Path work, Feed.@Nullable Keeper keeper) {
+        this.after = after;
+        Path file = work.resolve(UUID.randomUUID() + ".db");
+        this.result = site.host().start("snapshot", () -> take(site, after, file, keeper));
+    }
+
+    private static Result take(
+            Site site, FeedReader.Sight after, Path file, Feed.@Nullable Keeper keeper)
+            throws IOException {
+        try {
+            try (site) {
+                save(site, file);
+            }
+            Access.Builder users = Access.newBuilder();
+            long revision;
+            try (BackupReader snapshot = BackupReader.open(file)) {
+                snapshot.visitAuth(
+                        (key, value) ->
+                                users.addRowsBuilder()
+                                        .setKey(ByteString.copyFrom(key))
+                                        .setValue(ByteString.copyFrom(value)));
+                revision = snapshot.revision();
+            }
+            // A balancer may send each request to another member.
+            if (revision < after.mark().getRevision()
+                    || Users.isOlder(Users.version(users.build()), after.users())) {
+                throw new ExplainedFailure("it has come from a member that lags");
+            }
+            Base base = keeper == null ? null : keeper.keep(file, revision);
+            return new Result(revision, users.build(), base, site.host().steadyMillis());
+        } finally {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    private static void save(Site site, Path file) {
+        var digest = new BackupDigest();
+        try (OutputStream out = site.host().create(file)) {
+            // A member that responds has caught up.
+            var unused = site.ask(KVGrpc.getRangeMethod(), Site.CURRENT);
+            try (var parts =
+                    new Responses<>(
+                            site.host(),
+                            site.stream(MaintenanceGrpc.getSnapshotMethod(), Integer.MAX_VALUE),
+                            PARTS_AHEAD,
+                            part -> {})) {
+                parts.sendLast(SnapshotRequest.getDefaultInstance());
+                for (SnapshotResponse part = parts.next(FIRST_PART_MILLIS_MAX);
+                        part != null;
+                        part = parts.next(PART_MILLIS_MAX)) {
+                    part.getBlob().writeTo(out);
+                    digest.update(part.getBlob().asReadOnlyByteBuffer());
+                }
+                if (!parts.isComplete()) {
+                    throw Responses.failure("the snapshot has stalled");
+                }
+            }
+        } catch (StatusRuntimeException e) {
+            throw site.failed(e);
+        } catch (IOException e) {
+            throw Spool.noRoom(Objects.requireNonNull(file.getParent()), e);
+        }
+        if (!BackupDigest.isBehind(digest.totalBytes()) || digest.mismatch().isPresent()) {
+            throw new ExplainedFailure("it has not arrived whole");
+        }
+    }
+}
