@@ -51,6 +51,7 @@ spec:
         - "--cert=/etc/metastore/tls/tls.crt"
         - "--key=/etc/metastore/tls/tls.key"
         - "--key-file=/etc/metastore/key/backup.key"
+        - "--spool-bytes=8589934592"
         env:
         - name: "_JAVA_OPTIONS"
           value: "-Xms32m -Xmn16m -XX:MinHeapFreeRatio=10 -Dhttps.proxyHost=proxy"
@@ -59,17 +60,23 @@ spec:
             secretKeyRef:
               key: "AWS_ACCESS_KEY_ID"
               name: "s3-credentials"
+        - name: "AWS_ACCESS_KEY_ID_FILE"
+          value: "/etc/metastore/s3/AWS_ACCESS_KEY_ID"
         - name: "AWS_SECRET_ACCESS_KEY"
           valueFrom:
             secretKeyRef:
               key: "AWS_SECRET_ACCESS_KEY"
               name: "s3-credentials"
+        - name: "AWS_SECRET_ACCESS_KEY_FILE"
+          value: "/etc/metastore/s3/AWS_SECRET_ACCESS_KEY"
         - name: "AWS_SESSION_TOKEN"
           valueFrom:
             secretKeyRef:
               key: "AWS_SESSION_TOKEN"
               name: "s3-credentials"
               optional: true
+        - name: "AWS_SESSION_TOKEN_FILE"
+          value: "/etc/metastore/s3/AWS_SESSION_TOKEN"
         image: "example.com/metastore:1.2.3"
         livenessProbe:
           failureThreshold: 6
@@ -100,6 +107,7 @@ spec:
           requests:
             cpu: "100m"
             memory: "256Mi"
+            ephemeral-storage: "10240Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:
@@ -109,6 +117,8 @@ spec:
           runAsNonRoot: true
         terminationMessagePolicy: "FallbackToLogsOnError"
         volumeMounts:
+        - mountPath: "/etc/metastore/s3"
+          name: "s3"
         - mountPath: "/etc/metastore/key"
           name: "key"
         - mountPath: "/etc/metastore/tls"
@@ -128,6 +138,9 @@ spec:
       volumes:
       - emptyDir: {}
         name: "tmp"
+      - name: "s3"
+        secret:
+          secretName: "s3-credentials"
       - name: "key"
         secret:
           items:

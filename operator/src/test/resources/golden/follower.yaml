@@ -27,6 +27,8 @@ spec:
     type: "Recreate"
   template:
     metadata:
+      annotations:
+        metastore.io/primary-user: "root"
       labels:
         app.kubernetes.io/component: "follower"
         app.kubernetes.io/instance: "second"
@@ -48,12 +50,15 @@ spec:
         - "--cert=/etc/metastore/tls/tls.crt"
         - "--key=/etc/metastore/tls/tls.key"
         - "--key-file=/etc/metastore/key/backup.key"
+        - "--spool-bytes=8589934592"
         env:
         - name: "METASTORE_FROM_PASSWORD"
           valueFrom:
             secretKeyRef:
               key: "password"
               name: "primary"
+        - name: "METASTORE_FROM_PASSWORD_FILE"
+          value: "/etc/metastore/primary/password"
         - name: "METASTORE_FROM_USER"
           valueFrom:
             secretKeyRef:
@@ -91,6 +96,7 @@ spec:
           requests:
             cpu: "100m"
             memory: "256Mi"
+            ephemeral-storage: "10240Mi"
         securityContext:
           allowPrivilegeEscalation: false
           capabilities:

@@ -46,17 +46,23 @@ spec:
             secretKeyRef:
               key: "AWS_ACCESS_KEY_ID"
               name: "s3-credentials"
+        - name: "AWS_ACCESS_KEY_ID_FILE"
+          value: "/etc/metastore/s3/AWS_ACCESS_KEY_ID"
         - name: "AWS_SECRET_ACCESS_KEY"
           valueFrom:
             secretKeyRef:
               key: "AWS_SECRET_ACCESS_KEY"
               name: "s3-credentials"
+        - name: "AWS_SECRET_ACCESS_KEY_FILE"
+          value: "/etc/metastore/s3/AWS_SECRET_ACCESS_KEY"
         - name: "AWS_SESSION_TOKEN"
           valueFrom:
             secretKeyRef:
               key: "AWS_SESSION_TOKEN"
               name: "s3-credentials"
               optional: true
+        - name: "AWS_SESSION_TOKEN_FILE"
+          value: "/etc/metastore/s3/AWS_SESSION_TOKEN"
         image: "example.com/metastore:1.2.3"
         name: "restore"
         securityContext:
@@ -70,6 +76,8 @@ spec:
         volumeMounts:
         - mountPath: "/var/lib/metastore"
           name: "data"
+        - mountPath: "/etc/metastore/s3"
+          name: "s3"
         - mountPath: "/tmp"
           name: "tmp"
       enableServiceLinks: false
@@ -90,3 +98,6 @@ spec:
         persistentVolumeClaim:
           claimName: "data-small-0"
           readOnly: false
+      - name: "s3"
+        secret:
+          secretName: "s3-credentials"

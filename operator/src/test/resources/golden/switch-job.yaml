@@ -55,6 +55,8 @@ spec:
             secretKeyRef:
               key: "password"
               name: "primary"
+        - name: "METASTORE_FROM_PASSWORD_FILE"
+          value: "/etc/metastore/primary/password"
         - name: "METASTORE_FROM_USER"
           valueFrom:
             secretKeyRef:

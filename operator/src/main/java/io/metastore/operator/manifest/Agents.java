@@ -25,12 +25,20 @@ final class Agents {
     /** The image starts every command with the options of a member, which keep more memory free. */
     private static final String JAVA_OPTIONS = "-Xms32m -Xmn16m -XX:MinHeapFreeRatio=10";
 
+    private static final String DISK = "ephemeral-storage";
+    private static final long QUOTA_BYTES = 2L << 30;
+    private static final long SPOOL_BYTES = 8L << 30;
+
     private Agents() {}
 
     static Deployment deployment(MetaStoreCluster cluster, Images images, String name, Tool tool) {
         PodTemplateSpec pod = ToolJobs.template(cluster, images, tool, overrides(cluster));
         pod.getSpec().setRestartPolicy("Always");
         Container container = pod.getSpec().getContainers().get(0);
+        long snapshot = snapshotBytesMax(cluster);
+        long disk = requestDisk(container, snapshot + SPOOL_BYTES);
+        // A spool that outgrows the disk gets the pod evicted. Little disk means little data.
+        container.getArgs().add("--spool-bytes=" + Math.max(disk - snapshot, disk / 4));
         container.setPorts(List.of(MemberContainer.port("metrics", Ports.METRICS)));
         container.setLivenessProbe(MemberContainer.probe("/livez", 10, 6));
         container.setReadinessProbe(MemberContainer.probe("/readyz", 2, 3));
@@ -48,6 +56,32 @@ final class Agents {
                 .withTemplate(pod)
                 .endSpec()
                 .build();
+    }
+
+    static long snapshotBytesMax(MetaStoreCluster cluster) {
+        String quota = cluster.getSpec().quota();
+        return quota == null ? QUOTA_BYTES : MemberContainer.bytes(quota);
+    }
+
+    /**
+     * Requests room for the emptyDir unless the user has, because pods that exceed their request
+     * are evicted first.
+     *
+     * @return how many bytes the container may use
+     */
+    static long requestDisk(Container container, long bytes) {
+        ResourceRequirements given = container.getResources();
+        Quantity chosen = given.getLimits().getOrDefault(DISK, given.getRequests().get(DISK));
+        if (chosen != null && Quantity.getAmountInBytes(chosen).signum() > 0) {
+            return Quantity.getAmountInBytes(chosen).longValue();
+        }
+        if (chosen == null) {
+            container.setResources(
+                    new ResourceRequirementsBuilder(given)
+                            .addToRequests(DISK, new Quantity((bytes >> 20) + "Mi"))
+                            .build());
+        }
+        return bytes;
     }
 
     static Tool tool(

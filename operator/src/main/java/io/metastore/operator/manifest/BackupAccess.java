@@ -26,6 +26,7 @@ record BackupAccess(
     private static final String DIRECTORY = "/backup";
     private static final String KEY_DIRECTORY = "/etc/metastore/key";
     private static final String PRIMARY_DIRECTORY = "/etc/metastore/primary";
+    private static final String S3_DIRECTORY = "/etc/metastore/s3";
     private static final String KEY_FILE = "backup.key";
 
     /** For a tool that uses no backup. */
@@ -34,14 +35,28 @@ record BackupAccess(
     static BackupAccess to(BackupPlace place, String file, boolean readOnly) {
         S3Storage bucket = place.s3();
         if (bucket != null) {
-            return new BackupAccess(
-                    place.location(file), options(bucket), credentials(bucket), List.of());
+            return new BackupAccess(place.location(file), options(bucket), List.of(), List.of())
+                    .withCredentials(bucket.credentialsSecret());
         }
         return new BackupAccess(
                 DIRECTORY + "/" + file,
                 List.of(),
                 List.of(),
                 List.of(Mount.claim(VOLUME, DIRECTORY, place.claimName(), readOnly)));
+    }
+
+    private BackupAccess withCredentials(@Nullable String secret) {
+        if (secret == null) {
+            return this;
+        }
+        List<EnvVar> all = new ArrayList<>(variables);
+        for (String name :
+                List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN")) {
+            all.add(variable(name, secret, name, name.equals("AWS_SESSION_TOKEN")));
+            all.add(fileVariable(name, S3_DIRECTORY + "/" + name));
+        }
+        return new BackupAccess(address, options, all, mounts)
+                .with(List.of(), mount("s3", secret, S3_DIRECTORY));
     }
 
     /** Adds the key of a continuous backup, if it has one. */
@@ -88,14 +103,20 @@ record BackupAccess(
                 case TlsSecrets.CERTIFICATE -> flags.add("--from-cert=" + file);
                 case TlsSecrets.KEY -> flags.add("--from-key=" + file);
                 case "username" -> all.add(variable("METASTORE_FROM_USER", secret, entry, false));
-                case "password" ->
-                        all.add(variable("METASTORE_FROM_PASSWORD", secret, entry, false));
+                case "password" -> {
+                    all.add(variable("METASTORE_FROM_PASSWORD", secret, entry, false));
+                    all.add(fileVariable("METASTORE_FROM_PASSWORD", file));
+                }
                 default -> {}
             }
         }
-        Volume volume = new VolumeBuilder(TlsSecrets.volume(secret)).withName("primary").build();
         return new BackupAccess(address, options, all, mounts)
-                .with(flags, new Mount(volume, PRIMARY_DIRECTORY));
+                .with(flags, mount("primary", secret, PRIMARY_DIRECTORY));
+    }
+
+    private static Mount mount(String name, String secret, String directory) {
+        return new Mount(
+                new VolumeBuilder(TlsSecrets.volume(secret)).withName(name).build(), directory);
     }
 
     private BackupAccess with(List<String> flags, Mount mount) {
@@ -118,18 +139,12 @@ record BackupAccess(
         return options;
     }
 
-    private static List<EnvVar> credentials(S3Storage bucket) {
-        String secret = bucket.credentialsSecret();
-        return secret == null
-                ? List.of()
-                : List.of(
-                        fromSecret(secret, "AWS_ACCESS_KEY_ID", false),
-                        fromSecret(secret, "AWS_SECRET_ACCESS_KEY", false),
-                        fromSecret(secret, "AWS_SESSION_TOKEN", true));
-    }
-
-    private static EnvVar fromSecret(String secret, String key, boolean optional) {
-        return variable(key, secret, key, optional);
+    /**
+     * The kubelet renews files, but not variables. Programs that know this variable prefer its
+     * file. Older ones ignore it, whereas they would exit at a flag.
+     */
+    private static EnvVar fileVariable(String name, String file) {
+        return new EnvVar(name + "_FILE", file, null);
     }
 
     private static EnvVar variable(String name, String secret, String key, boolean optional) {

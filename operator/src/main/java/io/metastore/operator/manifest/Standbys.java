@@ -20,6 +20,11 @@ public final class Standbys {
     /** On the job of a promotion: the value of {@code promote} that it carries out. */
     public static final String PROMOTION_ANNOTATION = "metastore.io/promotion";
 
+    /**
+     * On the follower's pods, which read the name only at their start. Another one replaces them.
+     */
+    private static final String USER_ANNOTATION = "metastore.io/primary-user";
+
     private static final String FOLLOWER = "follower";
     private static final String PROMOTER = "promotion";
 
@@ -40,9 +45,10 @@ public final class Standbys {
      * The deployment that keeps the cluster equal to its primary.
      *
      * @param entries the names of the entries in the secret for the primary
+     * @param user the name of the user in that secret, or an empty one
      */
     public static Deployment follower(
-            MetaStoreCluster cluster, Images images, Set<String> entries) {
+            MetaStoreCluster cluster, Images images, Set<String> entries, String user) {
         StandbySpec spec = Objects.requireNonNull(cluster.getSpec().standby());
         Names names = Names.of(cluster);
         List<String> args = new ArrayList<>(command(names, "follow", "--from=" + spec.from()));
@@ -56,11 +62,20 @@ public final class Standbys {
             args.add("--backup=" + access.address());
         }
         access = access.asRoot(names).withPrimary(spec.secretName(), entries);
-        return Agents.deployment(
-                cluster,
-                images,
-                names.follower(),
-                Agents.tool(cluster, FOLLOWER, args, access, spec.resources()));
+        Deployment follower =
+                Agents.deployment(
+                        cluster,
+                        images,
+                        names.follower(),
+                        Agents.tool(cluster, FOLLOWER, args, access, spec.resources()));
+        if (!user.isEmpty()) {
+            follower.getSpec()
+                    .getTemplate()
+                    .getMetadata()
+                    .getAnnotations()
+                    .put(USER_ANNOTATION, user);
+        }
+        return follower;
     }
 
     /**

@@ -116,7 +116,7 @@ final class Promotions {
                         Standbys.promotion(
                                 cluster,
                                 images.pinnedTo(cluster.getStatus().image()),
-                                PrimarySecret.entries(client, cluster)))
+                                PrimarySecret.read(client, cluster).entries()))
                 .create();
         return new Progress(null, running(names.promotionJob(), ""));
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.metastore.operator.api.Issuer;
 import io.metastore.operator.api.MetaStoreBackup;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -171,7 +173,8 @@ final class ManifestTest {
                 Arguments.of("backup-agent", BackupAgents.deployment(cluster(CONTINUOUS), IMAGES)),
                 Arguments.of("backup-agent-service", Services.backupAgent(cluster(CONTINUOUS))),
                 Arguments.of("restore-job-to-time", Restores.job(cluster(CONTINUOUS), IMAGES)),
-                Arguments.of("follower", Standbys.follower(cluster(STANDBY), IMAGES, ENTRIES)),
+                Arguments.of(
+                        "follower", Standbys.follower(cluster(STANDBY), IMAGES, ENTRIES, "root")),
                 Arguments.of("switch-job", Standbys.promotion(cluster(STANDBY), IMAGES, ENTRIES)),
                 Arguments.of(
                         "stateful-set-standby",
@@ -362,6 +365,54 @@ final class ManifestTest {
         assertThat(pod.getContainers().get(0).getResources().getLimits()).containsOnlyKeys("cpu");
         assertThat(pod.getVolumes().get(1).getPersistentVolumeClaim().getReadOnly()).isFalse();
         assertThat(BackupAgents.location(cluster)).contains("pvc://a/b");
+    }
+
+    @Test
+    void secrets_are_files_that_get_renewed_and_variables_for_older_programs() {
+        MetaStoreCluster standby =
+                cluster(STANDBY.replace("bucket: backups", "bucket: b, credentialsSecret: keys"));
+
+        var pod = Standbys.follower(standby, IMAGES, ENTRIES, "root").getSpec().getTemplate();
+
+        assertThat(variables(pod))
+                .contains(
+                        "AWS_ACCESS_KEY_ID=null",
+                        "AWS_ACCESS_KEY_ID_FILE=/etc/metastore/s3/AWS_ACCESS_KEY_ID",
+                        "AWS_SECRET_ACCESS_KEY_FILE=/etc/metastore/s3/AWS_SECRET_ACCESS_KEY",
+                        "AWS_SESSION_TOKEN_FILE=/etc/metastore/s3/AWS_SESSION_TOKEN",
+                        "METASTORE_FROM_PASSWORD=null",
+                        "METASTORE_FROM_PASSWORD_FILE=/etc/metastore/primary/password");
+        assertThat(pod.getSpec().getContainers().get(0).getVolumeMounts())
+                .extracting(VolumeMount::getMountPath)
+                .contains("/etc/metastore/s3", "/etc/metastore/primary");
+        assertThat(Standbys.follower(standby, IMAGES, ENTRIES, "next").getSpec().getTemplate())
+                .as("another user needs another pod")
+                .isNotEqualTo(pod);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    null | null                                 | 10240Mi | 8192
+                    8Gi  | {limits: {cpu: 2}}                   | 16384Mi | 8192
+                    null | {requests: {ephemeral-storage: 5Gi}} | 5Gi     | 3072
+                    8Gi  | {limits: {ephemeral-storage: 1Gi}}   | null    | 256
+                    """)
+    void an_agent_asks_for_the_disk_that_a_snapshot_and_its_spool_can_take(
+            String quota, String resources, String requested, long spoolMebibytes) {
+        String spec = "3, quota: %s, backup: {claimName: a, continuous: {resources: %s}}}";
+        MetaStoreCluster cluster = cluster(SMALL.replace("3}", spec.formatted(quota, resources)));
+        String before = Serialization.asYaml(cluster);
+
+        var pod = BackupAgents.deployment(cluster, IMAGES).getSpec().getTemplate().getSpec();
+
+        var agent = pod.getContainers().get(0);
+        assertThat(String.valueOf(agent.getResources().getRequests().get("ephemeral-storage")))
+                .isEqualTo(requested);
+        assertThat(agent.getArgs()).contains("--spool-bytes=" + (spoolMebibytes << 20));
+        assertThat(Serialization.asYaml(cluster)).isEqualTo(before);
     }
 
     @Test

@@ -22,11 +22,13 @@ public final class Follower extends CRUDKubernetesDependentResource<Deployment, 
 
     @Override
     protected Deployment desired(MetaStoreCluster cluster, Context<MetaStoreCluster> context) {
+        PrimarySecret secret = PrimarySecret.read(context.getClient(), cluster);
         // The specified image may have been rejected.
         return Standbys.follower(
                 cluster,
                 images.pinnedTo(cluster.getStatus().image()),
-                PrimarySecret.entries(context.getClient(), cluster));
+                secret.entries(),
+                secret.user());
     }
 
     /** A deployment that is to be removed has no desired state to take the name from. */
