@@ -26,6 +26,10 @@ spec:
       name: "Restorable"
       priority: 1
       type: "string"
+    - jsonPath: ".status.backup.verification.passedAt"
+      name: "Verified"
+      priority: 1
+      type: "date"
     - jsonPath: ".status.conditions[?(@.type==\"Available\")].status"
       name: "Available"
       priority: 0
@@ -208,6 +212,54 @@ spec:
                               - type: "string"
                               x-kubernetes-int-or-string: true
                             type: "object"
+                        type: "object"
+                      verify:
+                        description: "Proves regularly that the backup can be restored."
+                        properties:
+                          enabled:
+                            description: "Whether the backup is verified (default:\
+                              \ true)."
+                            type: "boolean"
+                          resources:
+                            description: "Resource requests and limits of the job."
+                            properties:
+                              claims:
+                                items:
+                                  properties:
+                                    name:
+                                      type: "string"
+                                    request:
+                                      type: "string"
+                                  type: "object"
+                                type: "array"
+                              limits:
+                                additionalProperties:
+                                  anyOf:
+                                  - type: "integer"
+                                  - type: "string"
+                                  x-kubernetes-int-or-string: true
+                                type: "object"
+                              requests:
+                                additionalProperties:
+                                  anyOf:
+                                  - type: "integer"
+                                  - type: "string"
+                                  x-kubernetes-int-or-string: true
+                                type: "object"
+                            type: "object"
+                          schedule:
+                            description: "Cron schedule in UTC (default: 0 4 * * *)."
+                            maxLength: 128
+                            minLength: 9
+                            pattern: "^(\\*|[0-5]?[0-9](-[0-5]?[0-9])?)(/[1-9][0-9]?)?(,(\\\
+                              *|[0-5]?[0-9](-[0-5]?[0-9])?)(/[1-9][0-9]?)?)* (\\*|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]?)?(,(\\\
+                              *|([01]?[0-9]|2[0-3])(-([01]?[0-9]|2[0-3]))?)(/[1-9][0-9]?)?)*\
+                              \ (\\*|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]?)?(,(\\\
+                              *|(0?[1-9]|[12][0-9]|3[01])(-(0?[1-9]|[12][0-9]|3[01]))?)(/[1-9][0-9]?)?)*\
+                              \ (\\*|(0?[1-9]|1[0-2])(-(0?[1-9]|1[0-2]))?)(/[1-9][0-9]?)?(,(\\\
+                              *|(0?[1-9]|1[0-2])(-(0?[1-9]|1[0-2]))?)(/[1-9][0-9]?)?)*\
+                              \ (\\*|[0-7](-[0-7])?)(/[1-9][0-9]?)?(,(\\*|[0-7](-[0-7])?)(/[1-9][0-9]?)?)*$"
+                            type: "string"
                         type: "object"
                     type: "object"
                     x-kubernetes-validations:
@@ -1290,6 +1342,19 @@ spec:
                     description: "The latest time that restore.toTime is known to\
                       \ accept."
                     type: "string"
+                  verification:
+                    description: "The latest verification that has ended."
+                    properties:
+                      failure:
+                        description: "Why it failed; absent if it passed."
+                        type: "string"
+                      finishedAt:
+                        description: "When it ended."
+                        type: "string"
+                      passedAt:
+                        description: "When a verification last passed."
+                        type: "string"
+                    type: "object"
                 type: "object"
               clusterId:
                 description: "ID of the cluster in hexadecimal."

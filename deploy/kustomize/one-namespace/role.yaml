@@ -39,7 +39,7 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, create, patch, delete]
-  # A promotion that is withdrawn from the spec must not go on.
+  # A promotion that is withdrawn from the spec must not go on. Each verification of a backup replaces the last.
   - apiGroups: [batch]
     resources: [jobs]
     verbs: [get, list, watch, create, patch, delete]

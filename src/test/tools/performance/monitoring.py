@@ -22,6 +22,8 @@ from report import Report
 
 REPOSITORY = Path(__file__).resolve().parents[4]
 RULES = sorted((REPOSITORY / "deploy/prometheus").glob("*-rules.yaml"))
+# No operator runs here. Its unit tests compare the names in its rules with its gauges.
+LOADED = [file for file in RULES if file.name != "operator-rules.yaml"]
 VARIABLES = {"$namespace": ".*", "$job": "members", "$backup": ".*", "$__rate_interval": "1m"}
 SECONDS_MAX = 90
 # It appears with the first alarm.
@@ -81,7 +83,7 @@ def check(cluster: Cluster, files: Path) -> None:
     tls = {"ca_file": str(files / "ca.crt"), "cert_file": str(files / "client.crt"), "key_file": str(files / "client.key")}
     settings = cluster.directory / "prometheus.yml"
     settings.write_text(json.dumps({
-        "global": {"scrape_interval": "1s", "evaluation_interval": "1s"}, "rule_files": [str(file) for file in RULES],
+        "global": {"scrape_interval": "1s", "evaluation_interval": "1s"}, "rule_files": [str(file) for file in LOADED],
         "scrape_configs": [
             {"job_name": "members", "scheme": "https", "tls_config": tls, "static_configs": [{"targets": cluster.endpoints()}]},
             {"job_name": "agent", "static_configs": [{"targets": [agent]}]}]}))

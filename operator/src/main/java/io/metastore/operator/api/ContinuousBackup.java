@@ -39,7 +39,13 @@ public record ContinuousBackup(
                                 + " 32 random bytes in base64 or hexadecimal.")
                 @Nullable String keySecret,
         @JsonPropertyDescription("Resource requests and limits of the agent.")
-                @Nullable ResourceRequirements resources) {
+                @Nullable ResourceRequirements resources,
+        @JsonPropertyDescription("Proves regularly that the backup can be restored.")
+                @Nullable VerifySpec verify) {
 
     static final String IS_DURATION = ".matches('^[1-9][0-9]{0,4}[smhd]$')";
+
+    public VerifySpec verifyOrDefault() {
+        return verify == null ? VerifySpec.DEFAULT : verify;
+    }
 }

@@ -8,4 +8,6 @@ public record ContinuousStatus(
         @JsonPropertyDescription("Location: pvc://claim/directory or s3://bucket/prefix.")
                 @Nullable String location,
         @JsonPropertyDescription("The latest time that restore.toTime is known to accept.")
-                @Nullable String restorableUntil) {}
+                @Nullable String restorableUntil,
+        @JsonPropertyDescription("The latest verification that has ended.")
+                @Nullable VerifyStatus verification) {}

@@ -46,6 +46,11 @@ import io.fabric8.kubernetes.model.annotation.Version;
         name = "Restorable",
         jsonPath = ".status.backup.restorableUntil",
         priority = 1)
+@AdditionalPrinterColumn(
+        name = "Verified",
+        jsonPath = ".status.backup.verification.passedAt",
+        type = AdditionalPrinterColumn.Type.DATE,
+        priority = 1)
 @AdditionalPrinterColumn(name = "Mode", jsonPath = ".status.standby.mode", priority = 1)
 @AdditionalPrinterColumn(
         name = "Lag",

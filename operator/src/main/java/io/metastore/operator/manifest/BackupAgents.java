@@ -30,7 +30,7 @@ public final class BackupAgents {
                 : Optional.of(backup.location(directory(cluster, settings)));
     }
 
-    private static String directory(MetaStoreCluster cluster, ContinuousBackup settings) {
+    static String directory(MetaStoreCluster cluster, ContinuousBackup settings) {
         return Objects.requireNonNullElse(
                 settings.directory(), cluster.getMetadata().getName() + "-continuous");
     }

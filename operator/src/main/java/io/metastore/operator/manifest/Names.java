@@ -109,6 +109,11 @@ public record Names(String namespace, String cluster, boolean tls) {
         return cluster + "-backup-agent";
     }
 
+    /** The job that verifies the continuous backup. */
+    public String verifyJob() {
+        return cluster + "-verify";
+    }
+
     /** The deployment and the service that keep a standby equal to its primary. */
     public String follower() {
         return cluster + "-follower";

@@ -42,6 +42,11 @@ final class AgentObserver {
                     "(?m)^metastore_backup_restorable_timestamp_seconds"
                             + " (\\d{1,12}(?:\\.\\d+)?(?:E\\d)?)$");
 
+    /** What /readyz says about a location that is damaged or cannot be read. */
+    private static final Pattern TROUBLE = Pattern.compile("(damaged:|the location ).{0,500}");
+
+    private record Response(boolean ok, String text) {}
+
     private final KubernetesClient client;
     private final Clock clock;
     private final JobTroubles troubles;
@@ -62,7 +67,7 @@ final class AgentObserver {
         Optional<Pod> pod = pod(cluster, location);
         Optional<Matcher> metric =
                 pod.flatMap(running -> get(running, "/metrics"))
-                        .map(RESTORABLE::matcher)
+                        .map(response -> RESTORABLE.matcher(response.text()))
                         .filter(Matcher::find);
         if (metric.isEmpty()) {
             String cause = pod.flatMap(troubles::of).orElse("see kubectl describe " + agent);
@@ -71,30 +76,42 @@ final class AgentObserver {
         // Rounded down, because a restore rejects a time after the newest point.
         long second = (long) Double.parseDouble(metric.get().group(1));
         String advice = "; see kubectl logs " + agent;
+        Response ready =
+                pod.flatMap(running -> get(running, "/readyz")).orElse(new Response(false, ""));
+        Matcher trouble = TROUBLE.matcher(ready.text());
+        String until = second == 0 ? null : Instant.ofEpochSecond(second).toString();
+        var status = new ContinuousStatus(location, until, known(cluster, location).verification());
+        if (trouble.lookingAt()) {
+            return new Continuous(status, "False", "NotRestorable", trouble.group() + advice);
+        }
         if (second == 0) {
             return withoutPoint(
                     cluster, location, "NoBase", "the agent has stored nothing yet" + advice);
         }
-        var status = new ContinuousStatus(location, Instant.ofEpochSecond(second).toString());
-        return pod.flatMap(running -> get(running, "/readyz")).isPresent()
+        return ready.ok()
                 ? new Continuous(status, "True", "Current", "the latest changes can be restored")
                 : new Continuous(
                         status, "False", "Behind", "the latest changes are not stored" + advice);
+    }
+
+    /** What the status says about this location so far. */
+    private static ContinuousStatus known(MetaStoreCluster cluster, String location) {
+        return Optional.ofNullable(cluster.getStatus())
+                .map(ClusterStatus::backup)
+                .filter(known -> location.equals(known.location()))
+                .orElse(new ContinuousStatus(location, null, null));
     }
 
     /** What could be restored from a location still can, whatever has happened to the agent. */
     private Continuous withoutPoint(
             MetaStoreCluster cluster, String location, String reason, String message) {
         Optional<ClusterStatus> before = Optional.ofNullable(cluster.getStatus());
-        ContinuousStatus status =
-                before.map(ClusterStatus::backup)
-                        .filter(known -> location.equals(known.location()))
-                        .orElse(new ContinuousStatus(location, null));
         boolean overdue =
                 before.flatMap(last -> Conditions.find(last.conditions(), BackupState.CONDITION))
                         .filter(this::isOverdue)
                         .isPresent();
-        return new Continuous(status, overdue ? "False" : "Unknown", reason, message);
+        return new Continuous(
+                known(cluster, location), overdue ? "False" : "Unknown", reason, message);
     }
 
     private boolean isOverdue(Condition last) {
@@ -130,8 +147,7 @@ final class AgentObserver {
                 .filter(pod -> !"Succeeded".equals(pod.getStatus().getPhase()));
     }
 
-    /** The body of a successful response. */
-    private static Optional<String> get(Pod pod, String path) {
+    private static Optional<Response> get(Pod pod, String path) {
         String address = pod.getStatus().getPodIP();
         if (address == null) {
             return Optional.empty();
@@ -142,8 +158,12 @@ final class AgentObserver {
             request.setInstanceFollowRedirects(false);
             request.setConnectTimeout(WAIT_MILLIS_MAX);
             request.setReadTimeout(WAIT_MILLIS_MAX);
-            try (var body = request.getInputStream()) {
-                return Optional.of(new String(body.readNBytes(RESPONSE_BYTES_MAX), UTF_8));
+            try {
+                boolean ok = request.getResponseCode() == HttpURLConnection.HTTP_OK;
+                try (var body = ok ? request.getInputStream() : request.getErrorStream()) {
+                    byte[] text = body == null ? new byte[0] : body.readNBytes(RESPONSE_BYTES_MAX);
+                    return Optional.of(new Response(ok, new String(text, UTF_8)));
+                }
             } finally {
                 request.disconnect();
             }

@@ -16,7 +16,9 @@ import io.metastore.operator.backup.BackupStep;
 import io.metastore.operator.backup.CronSchedule;
 import io.metastore.operator.backup.ScheduledBackup;
 import io.metastore.operator.manifest.Backups;
+import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.reconcile.BackupState.Continuous;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.HttpURLConnection;
 import java.time.Clock;
@@ -27,17 +29,19 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Creates and deletes scheduled backups. */
+/** Creates and deletes scheduled backups, and has the continuous one verified. */
 @ApplicationScoped
 public class BackupScheduler {
     private final KubernetesClient client;
     private final Clock clock;
     private final AgentObserver agents;
+    private final BackupVerifier verifier;
 
-    BackupScheduler(KubernetesClient client, Clock clock) {
+    BackupScheduler(KubernetesClient client, Images images, Clock clock) {
         this.client = client;
         this.clock = clock;
         this.agents = new AgentObserver(client, clock);
+        this.verifier = new BackupVerifier(client, images, clock);
     }
 
     /** All backups of a cluster, scheduled or not. */
@@ -69,14 +73,17 @@ public class BackupScheduler {
     }
 
     /**
-     * What can be restored.
+     * What can be restored. Begins a verification that is due.
      *
      * @param present all backups of the cluster
      * @param primary whether the cluster can have a continuous backup
      */
     BackupState state(MetaStoreCluster cluster, List<MetaStoreBackup> present, boolean primary) {
+        Optional<Continuous> continuous = primary ? agents.observe(cluster) : Optional.empty();
         return new BackupState(
-                newest(present), primary ? agents.observe(cluster) : Optional.empty());
+                newest(present),
+                continuous,
+                verifier.keep(cluster, continuous.map(Continuous::status)));
     }
 
     /** The latest complete backup. */

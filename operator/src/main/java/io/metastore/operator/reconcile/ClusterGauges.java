@@ -2,8 +2,10 @@ package io.metastore.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.ContinuousStatus;
 import io.metastore.operator.api.LastBackup;
 import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.VerifyStatus;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
@@ -71,12 +73,27 @@ public class ClusterGauges {
         values.put("degraded", holds(status, Conditions.DEGRADED));
         Optional.ofNullable(status.lastBackup())
                 .map(LastBackup::completedAt)
-                .ifPresent(
-                        time ->
-                                values.put(
-                                        "last.backup.timestamp.seconds",
-                                        (double) Instant.parse(time).getEpochSecond()));
+                .ifPresent(time -> values.put("last.backup.timestamp.seconds", seconds(time)));
+        Map.of("backup.current", BackupState.CONDITION, "backup.verified", BackupVerifier.CONDITION)
+                .forEach(
+                        (name, type) ->
+                                Conditions.find(status.conditions(), type)
+                                        .ifPresent(
+                                                unused -> values.put(name, holds(status, type))));
+        Optional<VerifyStatus> verification =
+                Optional.ofNullable(status.backup()).map(ContinuousStatus::verification);
+        verification.ifPresent(
+                last ->
+                        values.put(
+                                "backup.verification.failed", last.failure() == null ? 0.0 : 1.0));
+        verification
+                .map(VerifyStatus::passedAt)
+                .ifPresent(time -> values.put("backup.verified.timestamp.seconds", seconds(time)));
         return values;
+    }
+
+    private static double seconds(String time) {
+        return (double) Instant.parse(time).getEpochSecond();
     }
 
     private static double holds(ClusterStatus status, String type) {

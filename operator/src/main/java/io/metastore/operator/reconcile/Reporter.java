@@ -27,6 +27,7 @@ public class Reporter {
         around.site().findings().forEach(finding -> journal.record(cluster, finding));
         around.site().standby().ifPresent(standby -> journal.record(cluster, standby));
         around.backups().continuous().ifPresent(backup -> journal.record(cluster, backup));
+        around.backups().verified().ifPresent(last -> journal.record(cluster, last.finding()));
         ClusterStatus status = statuses.status(cluster, observation, outcome, around);
         gauges.show(cluster, status);
         return status;

@@ -46,6 +46,7 @@ public class StatusFactory {
         levels.ifPresent(
                 known -> all.add(conditions.of(known, cluster.getSpec().finishOrDefault())));
         backups.continuous().map(conditions::of).ifPresent(all::add);
+        backups.verified().ifPresent(verdict -> all.add(conditions.of(verdict.finding())));
         around.site().findings().stream().map(conditions::of).forEach(all::add);
         return new ClusterStatus(
                 generation,
@@ -68,7 +69,7 @@ public class StatusFactory {
                         .orElse(null),
                 outcome.text(),
                 backups.last().orElse(null),
-                backups.continuous().map(BackupState.Continuous::status).orElse(null),
+                backups.status().orElse(null),
                 around.site().standby().orElse(null),
                 members.isEmpty() && before != null ? silent(before) : members,
                 all);

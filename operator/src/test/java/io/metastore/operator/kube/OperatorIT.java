@@ -718,7 +718,10 @@ final class OperatorIT {
         awaitRestorable(afterDeletion);
         assertThat(KubeLab.condition(lab.status(SECURE), "BackupCurrent").getStatus())
                 .isEqualTo("True");
-        assertThat(lab.kubectl("get", "msc", SECURE, "-o", "wide")).contains("RESTORABLE");
+        lab.await("a verification", () -> lab.status(SECURE).backup().verification() != null);
+        assertThat(lab.status(SECURE).backup().verification().failure()).isNull();
+        assertThat(lab.kubectl("get", "msc", SECURE, "-o", "wide"))
+                .contains("RESTORABLE", "VERIFIED");
         assertThat(agentObjects()).hasSize(3);
 
         lab.create(

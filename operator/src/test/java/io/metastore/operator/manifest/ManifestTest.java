@@ -171,6 +171,7 @@ final class ManifestTest {
                                 "small-scheduled-0.db")),
                 Arguments.of("backup-job-s3", Backups.job(backup(TO_S3), inS3, IMAGES)),
                 Arguments.of("backup-agent", BackupAgents.deployment(cluster(CONTINUOUS), IMAGES)),
+                Arguments.of("verify-job", VerifyJobs.job(cluster(CONTINUOUS), IMAGES)),
                 Arguments.of("backup-agent-service", Services.backupAgent(cluster(CONTINUOUS))),
                 Arguments.of("restore-job-to-time", Restores.job(cluster(CONTINUOUS), IMAGES)),
                 Arguments.of(
@@ -413,6 +414,22 @@ final class ManifestTest {
                 .isEqualTo(requested);
         assertThat(agent.getArgs()).contains("--spool-bytes=" + (spoolMebibytes << 20));
         assertThat(Serialization.asYaml(cluster)).isEqualTo(before);
+    }
+
+    @Test
+    void a_claim_is_verified_on_the_node_of_its_agent() {
+        String backup = "3, backup: {claimName: a, continuous: {}}}";
+        MetaStoreCluster cluster = cluster(SMALL.replace("3}", backup));
+
+        var pod = VerifyJobs.job(cluster, IMAGES).getSpec().getTemplate().getSpec();
+
+        assertThat(
+                        pod.getAffinity()
+                                .getPodAffinity()
+                                .getRequiredDuringSchedulingIgnoredDuringExecution())
+                .extracting(term -> term.getLabelSelector().getMatchLabels())
+                .containsExactly(BackupAgents.selector(cluster));
+        assertThat(pod.getContainers().get(0).getVolumeMounts().get(0).getReadOnly()).isTrue();
     }
 
     @Test

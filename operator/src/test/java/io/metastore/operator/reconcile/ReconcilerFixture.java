@@ -67,6 +67,7 @@ abstract class ReconcilerFixture {
     final FakeMembers members = new FakeMembers(names);
     private FakeApiServer server;
     KubernetesClient client;
+    SimpleMeterRegistry metrics;
     private PodReports reports;
     private ClusterReconciler reconciler;
 
@@ -82,7 +83,7 @@ abstract class ReconcilerFixture {
     /** A new operator remembers nothing. */
     void startOperator() {
         var images = new Images("metastore", "1");
-        var metrics = new SimpleMeterRegistry();
+        metrics = new SimpleMeterRegistry();
         reconciler =
                 new ClusterReconciler(
                         new ClusterSecurity(
@@ -92,7 +93,7 @@ abstract class ReconcilerFixture {
                         new ClusterObserver(
                                 client, new MemberConnections(client), reports, images, clock),
                         new StepTaker(new KubernetesSteps(client, images, clock), members),
-                        new BackupScheduler(client, clock),
+                        new BackupScheduler(client, images, clock),
                         new SiteKeeper(client, members, images),
                         new PodSettings(client, members, new Events(client, metrics, clock)),
                         new Reporter(

@@ -1,0 +1,82 @@
+# promtool test rules operator-rules-test.yaml
+rule_files:
+  - operator-rules.yaml
+tests:
+  # After an hour, a verification fails, another is overdue, and an agent is gone. After 14 hours, so is the operator.
+  - interval: 1m
+    input_series:
+      - series: up{job="metastore-operator/metastore-operator"}
+        values: 1+0x839 0+0x60
+      - series: metastore_operator_cluster_backup_current{cluster="good", pod="a"}
+        values: 1+0x840
+      - series: metastore_operator_cluster_backup_verified{cluster="good", pod="a"}
+        values: 1+0x840
+      - series: metastore_operator_cluster_backup_verification_failed{cluster="good", pod="a"}
+        values: 0+0x840
+      - series: metastore_operator_cluster_backup_verified_timestamp_seconds{cluster="good", pod="a"}
+        values: 0+0x840
+      - series: metastore_operator_cluster_backup_verified{cluster="damaged", pod="a"}
+        values: 1+0x59 0+0x780
+      - series: metastore_operator_cluster_backup_verification_failed{cluster="damaged", pod="a"}
+        values: 0+0x59 1+0x780
+      - series: metastore_operator_cluster_backup_verified_timestamp_seconds{cluster="damaged", pod="a"}
+        values: 0+0x840
+      - series: metastore_operator_cluster_backup_verified{cluster="wrong-key", pod="a"}
+        values: 0+0x840
+      - series: metastore_operator_cluster_backup_verification_failed{cluster="wrong-key", pod="a"}
+        values: _x60 1+0x780
+      - series: metastore_operator_cluster_backup_current{cluster="paused", pod="a"}
+        values: 1+0x59 0+0x780
+      - series: metastore_operator_cluster_backup_verified{cluster="paused", pod="a"}
+        values: 1+0x59 0+0x780
+      - series: metastore_operator_cluster_backup_verification_failed{cluster="paused", pod="a"}
+        values: 0+0x840
+      - series: metastore_operator_cluster_backup_verified_timestamp_seconds{cluster="paused", pod="a"}
+        values: 0+0x840
+      - series: metastore_operator_cluster_backup_verified{cluster="stuck", pod="a"}
+        values: 0+0x840
+    alert_rule_test:
+      - {eval_time: 59m, alertname: MetaStoreBackupVerificationFailed}
+      - {eval_time: 70m, alertname: MetaStoreBackupVerificationOld}
+      - {eval_time: 70m, alertname: MetaStoreBackupNotCurrent}
+      - {eval_time: 12h, alertname: MetaStoreBackupNeverVerified}
+      - {eval_time: 14h, alertname: MetaStoreOperatorGone}
+      - eval_time: 2h
+        alertname: MetaStoreBackupVerificationFailed
+        exp_alerts:
+          - exp_labels: {cluster: damaged, severity: critical}
+            exp_annotations:
+              summary: The continuous backup has failed its verification. It last passed 2h 0m 0s ago.
+              runbook_url: kubernetes-backup.md#verification
+          - exp_labels: {cluster: wrong-key, severity: critical}
+            exp_annotations:
+              summary: The continuous backup has failed its verification. It has never passed.
+              runbook_url: kubernetes-backup.md#verification
+      - eval_time: 2h
+        alertname: MetaStoreBackupVerificationOld
+        exp_alerts:
+          - exp_labels: {cluster: paused, severity: warning}
+            exp_annotations:
+              summary: The continuous backup was last verified 2h 0m 0s ago, and the next result is overdue.
+              runbook_url: kubernetes-backup.md#verification
+      - eval_time: 2h
+        alertname: MetaStoreBackupNotCurrent
+        exp_alerts:
+          - exp_labels: {cluster: paused, severity: critical}
+            exp_annotations:
+              summary: The latest changes of the cluster cannot be restored. Its condition BackupCurrent says why.
+              runbook_url: kubernetes-backup.md#continuous-backup
+      - eval_time: 13h30m
+        alertname: MetaStoreBackupNeverVerified
+        exp_alerts:
+          - exp_labels: {cluster: stuck, severity: warning}
+            exp_annotations:
+              summary: No verification of the continuous backup has ended.
+              runbook_url: kubernetes-backup.md#verification
+      - eval_time: 14h30m
+        alertname: MetaStoreOperatorGone
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: No operator responds, so nothing repairs clusters, or begins backups and verifications.
+              runbook_url: kubernetes.md#monitoring

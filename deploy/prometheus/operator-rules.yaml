@@ -1,0 +1,60 @@
+# Alerts for the operator's view of backups, for the rule_files of Prometheus or the spec of a PrometheusRule.
+# They expect a job whose name ends in metastore-operator, as the overlay "monitoring" gives it. member-rules.yaml explains
+# runbook_url.
+groups:
+  - name: metastore-operator
+    rules:
+      - alert: MetaStoreBackupVerificationFailed
+        # The value is the age of the last verification that passed, or 0.
+        expr: >-
+          min without (instance, pod) (
+          (time() - metastore_operator_cluster_backup_verified_timestamp_seconds
+          and metastore_operator_cluster_backup_verification_failed == 1)
+          or (metastore_operator_cluster_backup_verification_failed == 1) * 0)
+        labels:
+          severity: critical
+        annotations:
+          summary: >-
+            The continuous backup has failed its verification.
+            {{ if gt $value 0.0 }}It last passed {{ $value | humanizeDuration }} ago{{ else }}It has never passed{{ end }}.
+          runbook_url: "{{ $externalLabels.metastore_docs }}kubernetes-backup.md#verification"
+      - alert: MetaStoreBackupVerificationOld
+        expr: >-
+          min without (instance, pod) (
+          time() - metastore_operator_cluster_backup_verified_timestamp_seconds
+          and metastore_operator_cluster_backup_verified == 0
+          and metastore_operator_cluster_backup_verification_failed == 0)
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: The continuous backup was last verified {{ $value | humanizeDuration }} ago, and the next result is overdue.
+          runbook_url: "{{ $externalLabels.metastore_docs }}kubernetes-backup.md#verification"
+      - alert: MetaStoreBackupNeverVerified
+        # A job ends after 12 hours at the latest.
+        expr: >-
+          max without (instance, pod) (
+          metastore_operator_cluster_backup_verified == 0 unless metastore_operator_cluster_backup_verification_failed >= 0)
+        for: 13h
+        labels:
+          severity: warning
+        annotations:
+          summary: No verification of the continuous backup has ended.
+          runbook_url: "{{ $externalLabels.metastore_docs }}kubernetes-backup.md#verification"
+      - alert: MetaStoreBackupNotCurrent
+        # Prometheus has no target for an agent whose pod cannot start.
+        expr: max without (instance, pod) (metastore_operator_cluster_backup_current) == 0
+        for: 15m
+        labels:
+          severity: critical
+        annotations:
+          summary: The latest changes of the cluster cannot be restored. Its condition BackupCurrent says why.
+          runbook_url: "{{ $externalLabels.metastore_docs }}kubernetes-backup.md#continuous-backup"
+      - alert: MetaStoreOperatorGone
+        expr: absent(up{job=~".*metastore-operator"} == 1)
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: No operator responds, so nothing repairs clusters, or begins backups and verifications.
+          runbook_url: "{{ $externalLabels.metastore_docs }}kubernetes.md#monitoring"
