@@ -47,3 +47,45 @@ tests:
             exp_annotations:
               summary: The agent has missed revisions. metastore backup list shows which.
               runbook_url: backup.md#watch-it
+  # Segments arrive, but the location of "damaged" cannot be restored. One ready agent of a pair is enough.
+  - interval: 1m
+    input_series:
+      - series: metastore_backup_restorable_age_seconds{job="damaged"}
+        values: 3+0x20
+      - series: metastore_backup_interval_seconds{job="damaged"}
+        values: 5+0x20
+      - series: metastore_backup_ready{job="damaged"}
+        values: 1+0x9 0+0x10
+      - series: metastore_backup_ready{job="pair", instance="a"}
+        values: 0+0x20
+      - series: metastore_backup_ready{job="pair", instance="b"}
+        values: 1+0x20
+    alert_rule_test:
+      - {eval_time: 14m, alertname: MetaStoreBackupBehind}
+      - eval_time: 16m
+        alertname: MetaStoreBackupBehind
+        exp_alerts:
+          - exp_labels: {job: damaged, severity: critical}
+            exp_annotations:
+              summary: The latest changes of the cluster cannot be restored. The agent's log says why.
+              runbook_url: backup.md#watch-it
+  # Two agents are gone for more than a day. Only "dead" is still a target, and it comes back.
+  - interval: 1m
+    input_series:
+      - series: metastore_backup_interval_seconds{job="dead"}
+        values: 5+0x9 _x1560 5+0x20
+      - series: up{job="dead"}
+        values: 1+0x9 0+0x1559 1+0x20
+      - series: metastore_backup_interval_seconds{job="retired"}
+        values: 5+0x9
+      - series: up{job="retired"}
+        values: 1+0x9
+    alert_rule_test:
+      - eval_time: 26h
+        alertname: MetaStoreBackupAgentGone
+        exp_alerts:
+          - exp_labels: {job: dead, severity: critical}
+            exp_annotations:
+              summary: No agent of this backup responds.
+              runbook_url: backup.md#watch-it
+      - {eval_time: 26h20m, alertname: MetaStoreBackupAgentGone}

@@ -4,9 +4,11 @@ groups:
   - name: metastore-backup
     rules:
       - alert: MetaStoreBackupBehind
+        # An agent is also not ready while its location is damaged or cannot be read.
         expr: >-
           min by (namespace, job)
           (metastore_backup_restorable_age_seconds - 3 * metastore_backup_interval_seconds) > 60
+          or max by (namespace, job) (metastore_backup_ready) == 0
         for: 5m
         labels:
           severity: critical
@@ -14,8 +16,11 @@ groups:
           summary: The latest changes of the cluster cannot be restored. The agent's log says why.
           runbook_url: "{{ $externalLabels.metastore_docs }}backup.md#watch-it"
       - alert: MetaStoreBackupAgentGone
+        # After a day, it goes on for as long as Prometheus has a target for the job.
         expr: >-
-          count by (namespace, job) (count_over_time(metastore_backup_interval_seconds[1d]))
+          (count by (namespace, job) (count_over_time(metastore_backup_interval_seconds[1d]))
+          or count by (namespace, job) (count_over_time(ALERTS{alertname="MetaStoreBackupAgentGone"}[1d]))
+          and count by (namespace, job) (up))
           unless count by (namespace, job) (metastore_backup_interval_seconds)
         for: 5m
         labels:
