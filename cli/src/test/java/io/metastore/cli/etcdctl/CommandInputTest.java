@@ -156,10 +156,19 @@ final class CommandInputTest {
         assertThat(server.requests()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"txn", "txn -i", "txn -f -"})
+    void an_empty_input_is_no_transaction(String command) {
+        assertThat(run(new byte[0], command.split(" ", -1))).isEqualTo(3);
+
+        assertThat(script.err()).contains("the input is empty");
+        assertThat(server.requests()).isEmpty();
+    }
+
     @Test
     void a_transaction_that_is_cut_off_or_given_up_is_not_sent() {
         assertThat(script.run("\nput a 1\n", List.of("txn"))).isEqualTo(3);
-        assertThat(script.err()).contains("three parts");
+        assertThat(script.err()).contains("three parts", "the input ends before");
         assertThat(script.run("\n\nput a\n\n", List.of("txn"))).isEqualTo(128);
         assertThat(script.run("\nput a 1\n\n", List.of("txn", "-i"))).isEqualTo(3);
 

@@ -27,6 +27,7 @@ import java.util.function.Supplier;
  */
 public final class TxnCommand {
     private static final String FILE = "file";
+    private static final String EMPTY = "the input is empty";
 
     private TxnCommand() {}
 
@@ -77,7 +78,11 @@ public final class TxnCommand {
     }
 
     private static TxnRequest parse(UserText json) throws IOException {
-        return TxnInput.parse(ByteString.copyFromUtf8(String.join("\n", json.lines())));
+        String document = String.join("\n", json.lines());
+        if (document.isBlank()) {
+            throw new InvalidInputException(EMPTY);
+        }
+        return TxnInput.parse(ByteString.copyFromUtf8(document));
     }
 
     private static TxnRequest read(Invocation call) {
@@ -128,10 +133,15 @@ public final class TxnCommand {
     }
 
     private static CommandFailure incomplete(Invocation call) {
-        if (!call.isEtcdctl()) {
-            call.terminal().note("A transaction has three parts, each followed by an empty line.");
+        if (call.isEtcdctl()) {
+            return new CommandFailure(ExitCodes.INVALID_INPUT, "EOF");
         }
-        return new CommandFailure(ExitCodes.INVALID_INPUT, "EOF");
+        call.terminal().note("A transaction has three parts, each followed by an empty line.");
+        return new CommandFailure(
+                ExitCodes.INVALID_INPUT,
+                call.terminal().in().line() == 0
+                        ? EMPTY
+                        : "the input ends before the transaction does");
     }
 
     private static RequestOp operation(String line, Supplier<ByteString> value) {
