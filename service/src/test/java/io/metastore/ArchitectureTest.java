@@ -177,7 +177,8 @@ final class ArchitectureTest {
                             "backup",
                             "cli",
                             "continuous",
-                            "replication")
+                            "replication",
+                            "s3")
                     .whereLayer("datadir")
                     .mayOnlyBeAccessedByLayers("app", "cli")
                     .whereLayer("backup")

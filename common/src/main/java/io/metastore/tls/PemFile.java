@@ -62,7 +62,7 @@ public record PemFile(Path path, List<Object> objects) {
     }
 
     /** All certificates in the order of the file, at least one. */
-    List<X509Certificate> certificates() {
+    public List<X509Certificate> certificates() {
         var converter = new JcaX509CertificateConverter();
         List<X509Certificate> certificates = new ArrayList<>();
         for (Object section : objects) {

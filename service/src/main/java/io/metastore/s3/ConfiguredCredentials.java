@@ -17,11 +17,12 @@ import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
+import software.amazon.awssdk.utils.SystemSetting;
 
 /**
  * The credentials of the first source that is configured, in the order of the SDK. The SDK's own
- * chain would go on to the next source when one fails, and end up with the role of the machine.
- * Used by one thread.
+ * chain would go on to the next source when one fails, and end up with the role of the machine. Any
+ * thread.
  */
 final class ConfiguredCredentials implements AwsCredentialsProvider, SdkAutoCloseable {
     /** A profile without any of these has only other settings, such as a region. */
@@ -56,6 +57,12 @@ final class ConfiguredCredentials implements AwsCredentialsProvider, SdkAutoClos
 
     /** Reads the configuration. Sends nothing yet. */
     static ConfiguredCredentials find() {
+        if (isSet(
+                StoreVariable.AWS_ACCESS_KEY_ID_FILE,
+                StoreVariable.AWS_SECRET_ACCESS_KEY_FILE,
+                StoreVariable.AWS_SESSION_TOKEN_FILE)) {
+            return new ConfiguredCredentials("the files in AWS_*_FILE", FileCredentials::new);
+        }
         if (isSet(SdkSystemSetting.AWS_ACCESS_KEY_ID, SdkSystemSetting.AWS_SECRET_ACCESS_KEY)) {
             return new ConfiguredCredentials(
                     "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, which override AWS_PROFILE",
@@ -116,7 +123,7 @@ final class ConfiguredCredentials implements AwsCredentialsProvider, SdkAutoClos
                 });
     }
 
-    private static boolean isSet(SdkSystemSetting... settings) {
+    private static boolean isSet(SystemSetting... settings) {
         return Stream.of(settings).anyMatch(s -> !isBlank(s.getStringValue().orElse(null)));
     }
 
@@ -130,10 +137,7 @@ final class ConfiguredCredentials implements AwsCredentialsProvider, SdkAutoClos
     @Override
     public AwsCredentials resolveCredentials() {
         try {
-            if (provider == null) {
-                provider = factory.get();
-            }
-            return provider.resolveCredentials();
+            return provider().resolveCredentials();
         } catch (Failure e) {
             throw e;
         } catch (RuntimeException e) {
@@ -141,8 +145,15 @@ final class ConfiguredCredentials implements AwsCredentialsProvider, SdkAutoClos
         }
     }
 
+    private synchronized AwsCredentialsProvider provider() {
+        if (provider == null) {
+            provider = factory.get();
+        }
+        return provider;
+    }
+
     @Override
-    public void close() {
+    public synchronized void close() {
         if (provider instanceof SdkAutoCloseable open) {
             open.close();
         }

@@ -2,13 +2,19 @@ package io.metastore.s3;
 
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.security.cert.CertificateException;
+import java.util.Objects;
+import java.util.stream.Stream;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.s3.model.InvalidObjectStateException;
 
 /** Explains to the user why a request failed and what to do. */
 final class ErrorMessages {
     private static final String CREDENTIALS =
             "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE for ~/.aws/credentials";
+    private static final String TRUST =
+            "set AWS_CA_BUNDLE to a PEM file with the certificate of its authority";
     private static final int FORBIDDEN = 403;
     private static final int CAUSES_MAX = 10;
 
@@ -46,12 +52,16 @@ final class ErrorMessages {
             words += ": " + reason(cause);
             String deepest = reason(root(cause));
             words += words.contains(deepest) ? "" : " (" + deepest + ")";
+            words += isUntrusted(cause) ? "; the server is not trusted, so " + TRUST : "";
         }
         return new ObjectStoreException(location + ": " + words, failure);
     }
 
     private String refused(
             ObjectLocation location, String permission, AwsServiceException failure) {
+        if (failure instanceof InvalidObjectStateException archived) {
+            return archived(archived);
+        }
         String code = code(failure);
         return switch (code) {
             case "NoSuchBucket" ->
@@ -76,6 +86,15 @@ final class ErrorMessages {
                             .formatted(failure.awsErrorDetails().errorMessage());
             default -> other(failure, code);
         };
+    }
+
+    private static String archived(InvalidObjectStateException failure) {
+        String name = failure.storageClassAsString();
+        return "the object is archived in %s and cannot be read; restore it first, as with aws s3api restore-object, and keep lifecycle rules from archiving backups"
+                .formatted(
+                        name == null
+                                ? "a storage class such as GLACIER"
+                                : "the storage class " + name);
     }
 
     private static String code(AwsServiceException failure) {
@@ -107,8 +126,20 @@ final class ErrorMessages {
     }
 
     private String unreachable(Throwable failure) {
+        if (isUntrusted(failure)) {
+            return "the certificate of %s is not trusted: %s; %s"
+                    .formatted(store, reason(root(failure)), TRUST);
+        }
         return "cannot reach %s: %s; check --s3-endpoint or AWS_ENDPOINT_URL_S3"
                 .formatted(store, reason(root(failure)));
+    }
+
+    /** Not for a certificate that has expired or has other names, which no authority mends. */
+    private static boolean isUntrusted(Throwable failure) {
+        return !(root(failure) instanceof CertificateException)
+                && Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .limit(CAUSES_MAX)
+                        .anyMatch(CertificateException.class::isInstance);
     }
 
     private static Throwable root(Throwable failure) {

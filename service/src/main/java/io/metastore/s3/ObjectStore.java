@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.ResponseBytes;
@@ -13,6 +16,7 @@ import software.amazon.awssdk.core.sync.ResponseTransformer;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.InvalidObjectStateException;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
@@ -46,8 +50,15 @@ public final class ObjectStore implements AutoCloseable {
 
     /** Creates the client. Sends nothing yet. */
     public static ObjectStore open(StoreSettings settings) {
+        return open(settings, StoreHttpClient.SILENCE_MAX);
+    }
+
+    /**
+     * @param stallMax how long the store may read nothing of an upload
+     */
+    static ObjectStore open(StoreSettings settings, Duration stallMax) {
         return new ObjectStore(
-                StoreClients.client(settings), new Requests(new ErrorMessages(settings)));
+                StoreClients.client(settings, stallMax), new Requests(new ErrorMessages(settings)));
     }
 
     /** Whether the object exists. */
@@ -63,7 +74,7 @@ public final class ObjectStore implements AutoCloseable {
         } catch (NoSuchKeyException e) {
             return false;
         } catch (S3Exception e) {
-            if (e.statusCode() == NO_SUCH_RANGE) {
+            if (e.statusCode() == NO_SUCH_RANGE || e instanceof InvalidObjectStateException) {
                 return true;
             }
             throw e;
@@ -178,18 +189,27 @@ public final class ObjectStore implements AutoCloseable {
                         .bucket(folder.bucket())
                         .prefix(prefix)
                         .startAfter(after.isEmpty() ? null : prefix + after);
+        Set<String> tokens = new HashSet<>();
         for (boolean more = true; more; ) {
             var page =
                     requests.send(
                             folder, "s3:ListBucket", () -> client.listObjectsV2(request.build()));
+            String token = Objects.requireNonNullElse(page.nextContinuationToken(), "");
+            more = Objects.requireNonNullElse(page.isTruncated(), !token.isBlank());
+            if (more && (token.isBlank() || !tokens.add(token))) {
+                throw new ObjectStoreException(
+                        "%s: the store cuts the list of objects short, and sends %s to continue it; update the store, or use another one"
+                                .formatted(
+                                        folder,
+                                        token.isBlank() ? "no token" : "the same token again"));
+            }
             page.contents()
                     .forEach(
                             one ->
                                     names.accept(
                                             one.key().substring(prefix.length()),
                                             Objects.requireNonNullElse(one.size(), 0L)));
-            request.continuationToken(page.nextContinuationToken());
-            more = page.nextContinuationToken() != null;
+            request.continuationToken(token);
         }
     }
 

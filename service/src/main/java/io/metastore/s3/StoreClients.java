@@ -6,7 +6,6 @@ import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkClientException;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
@@ -17,26 +16,21 @@ import software.amazon.awssdk.services.s3.S3Configuration;
 
 /** Creates the client of the SDK. */
 final class StoreClients {
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-
-    /** The time limit for a response. Completing an upload can take long. */
-    private static final Duration SILENCE_MAX = Duration.ofSeconds(60);
-
     private StoreClients() {}
 
-    static S3Client client(StoreSettings settings) {
+    static S3Client client(StoreSettings settings, Duration stallMax) {
         Region region = region(settings);
         if (configuredRegion().isEmpty()) {
             // The SDK creates the client for roles itself. Without a region, that client would
             // ask the machine for one, and then go to AWS despite AWS_ENDPOINT_URL_STS.
             System.setProperty(SdkSystemSetting.AWS_REGION.property(), region.id());
         }
+        System.setProperty(
+                SdkSystemSetting.SYNC_HTTP_SERVICE_IMPL.property(),
+                StoreHttpClient.Service.class.getName());
         S3ClientBuilder builder =
                 S3Client.builder()
-                        .httpClientBuilder(
-                                UrlConnectionHttpClient.builder()
-                                        .connectionTimeout(CONNECT_TIMEOUT)
-                                        .socketTimeout(SILENCE_MAX))
+                        .httpClientBuilder(new StoreHttpClient.Factory(stallMax))
                         .region(region)
                         .credentialsProvider(ConfiguredCredentials.find())
                         .forcePathStyle(settings.isPathStyle())

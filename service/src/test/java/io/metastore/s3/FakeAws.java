@@ -2,14 +2,26 @@ package io.metastore.s3;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.metastore.tls.Identity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 
 /** As much of STS, a container's credentials and S3 as one object needs, on one local port. */
 final class FakeAws implements AutoCloseable {
@@ -32,20 +44,61 @@ final class FakeAws implements AutoCloseable {
     volatile boolean lacksKmsKey;
     volatile Completion completion = Completion.DONE;
 
+    /** Each of these takes one request, before its body is read. */
+    final Queue<HttpHandler> next = new ConcurrentLinkedQueue<>();
+
+    final List<Headers> headers = new CopyOnWriteArrayList<>();
+
     private final HttpServer server;
     private volatile String mark = "";
 
     FakeAws() throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        this(HttpServer.create());
+    }
+
+    private FakeAws(HttpServer server) throws IOException {
+        this.server = server;
+        server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::handle);
         server.start();
     }
 
+    static FakeAws withTls(Identity identity) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        char[] password = {};
+        store.setKeyEntry(
+                "s3", identity.key(), password, identity.chain().toArray(Certificate[]::new));
+        var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(store, password);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), null, null);
+        HttpsServer server = HttpsServer.create();
+        server.setHttpsConfigurator(new HttpsConfigurator(context));
+        return new FakeAws(server);
+    }
+
+    /** Lets the next request get this response. */
+    void respondOnce(int status, String text) {
+        next.add(
+                exchange -> {
+                    exchange.getRequestBody().readAllBytes();
+                    respond(exchange, status, text);
+                });
+    }
+
     URI endpoint() {
-        return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        String scheme = server instanceof HttpsServer ? "https" : "http";
+        return URI.create(scheme + "://127.0.0.1:" + server.getAddress().getPort());
     }
 
     private void handle(HttpExchange exchange) throws IOException {
+        headers.add(exchange.getRequestHeaders());
+        HttpHandler special = next.poll();
+        if (special != null) {
+            special.handle(exchange);
+            return;
+        }
         String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
         if (body.startsWith("Action=")) {
             assumeRole(exchange, body.substring("Action=".length(), body.indexOf('&')));
@@ -109,11 +162,11 @@ final class FakeAws implements AutoCloseable {
                         + element("Expiration", "2999-01-01T00:00:00Z"));
     }
 
-    private static String error(String code, String message) {
+    static String error(String code, String message) {
         return element("Error", element("Code", code) + element("Message", message));
     }
 
-    private static String element(String name, String content) {
+    static String element(String name, String content) {
         return "<%1$s>%2$s</%1$s>".formatted(name, content);
     }
 

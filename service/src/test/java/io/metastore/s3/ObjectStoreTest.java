@@ -1,21 +1,36 @@
 package io.metastore.s3;
 
+import static io.metastore.s3.FakeAws.element;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.metastore.SavedAs;
+import io.metastore.tls.Identity;
+import io.metastore.tls.issue.CertificateAuthority;
+import io.metastore.tls.issue.CertificateProfile;
+import io.metastore.tls.issue.PemFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The SDK reads each of its variables from a system property first. The container always has an
@@ -23,6 +38,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 final class ObjectStoreTest {
     private static final String ROLE = "arn:aws:iam::123456789012:role/backup";
+    private static final ObjectLocation OBJECT = new ObjectLocation("backups", "a");
+
+    /** More than the buffers of a connection take. */
+    private static final int LARGE_BYTES = 8 << 20;
+
     private static final String PROFILES =
             """
             [profile keys]
@@ -63,6 +83,7 @@ final class ObjectStoreTest {
         set("aws.secretAccessKey", "");
         set("aws.webIdentityTokenFile", "");
         set("aws.roleArn", "");
+        Stream.of(StoreVariable.values()).forEach(variable -> set(variable.property(), ""));
     }
 
     @AfterEach
@@ -158,13 +179,265 @@ final class ObjectStoreTest {
         assertThat(aws.partDigests).hasSize(digests);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Timeout(value = 55, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void an_upload_that_the_store_stops_reading_is_sent_again(boolean tls) throws Exception {
+        if (tls) {
+            trust(useTls());
+        }
+        aws.next.add(unread -> {});
+
+        try (ObjectStore store = ObjectStore.open(settings(), Duration.ofSeconds(1))) {
+            assertThat(store.create(OBJECT, new byte[LARGE_BYTES])).isTrue();
+        }
+
+        assertThat(aws.next).isEmpty();
+        assertThat(aws.partDigests).isNotEmpty();
+    }
+
+    @Test
+    void a_body_is_sent_without_asking() {
+        assertThat(create()).isTrue();
+
+        assertThat(aws.headers).noneMatch(headers -> headers.containsKey("Expect"));
+        assertThat(aws.headers.get(aws.headers.size() - 1).getFirst("Authorization"))
+                .doesNotContain("expect");
+    }
+
+    @Test
+    void a_store_that_hangs_up_during_a_body_is_asked_first_the_next_time() {
+        aws.next.add(
+                exchange -> {
+                    throw new IOException("hangs up");
+                });
+        aws.respondOnce(412, FakeAws.error("PreconditionFailed", "exists"));
+        set("aws.profile", "keys");
+
+        try (ObjectStore store = ObjectStore.open(settings())) {
+            assertThat(store.create(OBJECT, new byte[LARGE_BYTES])).isFalse();
+        }
+
+        assertThat(aws.headers)
+                .map(headers -> headers.containsKey("Expect"))
+                .containsExactly(false, true);
+    }
+
+    @Test
+    void a_conditional_write_is_repeated_after_a_conflict() {
+        set("aws.profile", "keys");
+        aws.respondOnce(409, FakeAws.error("ConditionalRequestConflict", "try again"));
+
+        assertThat(create()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true:a false:, 2", "false:a, 1", "true:a true:b false, 3", ":a :, 2"})
+    void a_list_ends_where_the_store_says(String pages, int count) {
+        assertThat(list(pages)).hasSize(count);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, no token", "true:, no token", "true:a true:b true:a, the same token"})
+    void a_list_that_cannot_be_continued_fails(String pages, String explanation) {
+        assertThatThrownBy(() -> list(pages))
+                .isInstanceOf(ObjectStoreException.class)
+                .hasMessageContaining(explanation);
+    }
+
+    /** Each page has one object, and is written as IsTruncated:token. */
+    private List<String> list(String pages) {
+        set("aws.profile", "keys");
+        for (String page : pages.split(" ", -1)) {
+            String[] parts = page.split(":", -1);
+            String content =
+                    element("Contents", element("Key", "a/b"))
+                            + (parts[0].isEmpty() ? "" : element("IsTruncated", parts[0]))
+                            + (parts.length == 1 ? "" : element("NextContinuationToken", parts[1]));
+            aws.respondOnce(200, element("ListBucketResult", content));
+        }
+        List<String> names = new ArrayList<>();
+        try (ObjectStore store = ObjectStore.open(settings())) {
+            store.list(OBJECT, "", (name, bytes) -> names.add(name));
+        }
+        return names;
+    }
+
+    @Test
+    void an_archived_object_is_explained_with_its_storage_class() {
+        set("aws.profile", "keys");
+        String error =
+                element("Code", "InvalidObjectState") + element("StorageClass", "DEEP_ARCHIVE");
+
+        try (ObjectStore store = ObjectStore.open(settings())) {
+            aws.respondOnce(403, element("Error", error));
+            assertThatThrownBy(() -> store.read(OBJECT))
+                    .hasMessageContaining("storage class DEEP_ARCHIVE")
+                    .hasMessageNotContaining("credentials")
+                    .matches(e -> e instanceof ObjectStoreException s3 && s3.isArchived());
+            aws.respondOnce(403, element("Error", error));
+            assertThat(store.exists(OBJECT)).isTrue();
+        }
+    }
+
+    @Test
+    void the_bundle_of_authorities_also_applies_to_roles() throws Exception {
+        trust(useTls());
+        useWebIdentity();
+
+        save("backups");
+
+        assertThat(aws.keys).containsOnly("AssumeRoleWithWebIdentity");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keys", "role"})
+    void an_unknown_authority_is_explained(String profile) throws Exception {
+        useTls();
+        set("aws.profile", profile);
+
+        assertThatThrownBy(this::create).hasMessageContainingAll("not trusted", "AWS_CA_BUNDLE");
+    }
+
+    @Test
+    void a_bundle_that_cannot_be_used_is_named_and_read_again() throws Exception {
+        Identity authority = useTls();
+        set("aws.profile", "keys");
+        Path bundle = directory.resolve("ca.pem");
+        set("aws.caBundle", bundle);
+
+        try (ObjectStore store = ObjectStore.open(settings())) {
+            assertThatThrownBy(() -> store.exists(OBJECT))
+                    .isInstanceOf(ObjectStoreException.class)
+                    .hasMessageContainingAll("AWS_CA_BUNDLE", bundle + ": no such file");
+            Files.writeString(bundle, "text");
+            assertThatThrownBy(() -> store.exists(OBJECT))
+                    .hasMessageContainingAll("AWS_CA_BUNDLE", "contains no certificate");
+            PemFiles.write(bundle, authority("other").identity().chain());
+            assertThatThrownBy(() -> store.exists(OBJECT)).hasMessageContaining("not trusted");
+            trust(authority);
+            assertThat(store.exists(OBJECT)).isTrue();
+        }
+    }
+
+    @Test
+    void requests_go_through_a_proxy_with_its_password() throws IOException {
+        set("aws.profile", "keys");
+        try (FakeAws proxy = new FakeAws()) {
+            set("http.proxyHost", "127.0.0.1");
+            set("http.proxyPort", proxy.endpoint().getPort());
+            set("http.proxyUser", "a");
+            set("http.proxyPassword", "b");
+
+            assertThat(create()).isTrue();
+
+            assertThat(proxy.headers)
+                    .map(one -> one.getFirst("Proxy-Authorization"))
+                    .containsExactly("Basic YTpi");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void keys_in_files_are_used_as_soon_as_they_change(SavedAs form) throws IOException {
+        useWebIdentity();
+        set("aws.accessKeyId", "stale");
+        set("aws.secretAccessKey", "stale");
+        set("aws.sessionToken", "stale");
+        useKeyFiles("first");
+
+        try (ObjectStore store = ObjectStore.open(settings())) {
+            store.exists(OBJECT);
+            Files.write(directory.resolve("id"), form.bytes("second \n\n"));
+            Files.write(directory.resolve("session"), form.bytes("renewed\n"));
+            store.exists(OBJECT);
+        }
+
+        assertThat(aws.keys).containsExactly("first", "second");
+        assertThat(aws.headers)
+                .map(headers -> headers.getFirst("X-Amz-Security-Token"))
+                .containsExactly(null, "renewed");
+    }
+
+    @Test
+    void a_file_replaces_only_its_own_variable() throws IOException {
+        useKeyFiles("unused");
+        set("aws.accessKeyIdFile", "");
+        set("aws.accessKeyId", "variable");
+
+        assertThat(create()).isTrue();
+
+        assertThat(aws.keys).containsOnly("variable");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "aws.accessKeyIdFile, '', AWS_ACCESS_KEY_ID_FILE is not set",
+        "aws.secretAccessKeyFile, missing, no such file",
+        "aws.secretAccessKeyFile, empty, is empty",
+        "aws.sessionTokenFile, lines, has several lines"
+    })
+    void a_wrong_file_of_keys_is_explained_without_its_content(
+            String setting, String file, String explanation) throws IOException {
+        useKeyFiles("first");
+        Files.writeString(directory.resolve("empty"), "\n");
+        Files.writeString(directory.resolve("lines"), "hunter2\nhunter2\n");
+        set(setting, file.isEmpty() ? "" : directory.resolve(file));
+
+        assertThatThrownBy(this::create)
+                .hasMessageContainingAll("there are no credentials", explanation)
+                .hasMessageNotContaining("hunter2");
+    }
+
+    private void useKeyFiles(String id) throws IOException {
+        set("aws.accessKeyIdFile", Files.writeString(directory.resolve("id"), id));
+        set("aws.secretAccessKeyFile", Files.writeString(directory.resolve("secret"), "s"));
+        set("aws.sessionTokenFile", directory.resolve("session"));
+    }
+
+    /** Returns the authority of the store. */
+    private Identity useTls() throws IOException, GeneralSecurityException {
+        CertificateAuthority authority = authority("private");
+        var profile = new CertificateProfile("s3", List.of("127.0.0.1"), true, Duration.ofDays(1));
+        aws.close();
+        aws = FakeAws.withTls(authority.issue(profile));
+        set("aws.endpointUrl", aws.endpoint());
+        set("aws.endpointUrlSts", aws.endpoint());
+        set("aws.profile", "keys");
+        return authority.identity();
+    }
+
+    private static CertificateAuthority authority(String name) {
+        return CertificateAuthority.create(name, Duration.ofDays(1), Clock.systemUTC());
+    }
+
+    /** The bundle has another authority first, and is saved as on Windows. */
+    private void trust(Identity authority) throws IOException {
+        Path bundle = directory.resolve("ca.pem");
+        PemFiles.write(
+                bundle,
+                List.of(authority("other").identity().certificate(), authority.certificate()));
+        Files.writeString(bundle, "\uFEFF" + Files.readString(bundle).replace("\n", "\r\n"));
+        set("aws.caBundle", bundle);
+    }
+
+    private StoreSettings settings() {
+        return new StoreSettings(aws.endpoint(), null, null);
+    }
+
+    private boolean create() {
+        try (ObjectStore store = ObjectStore.open(settings())) {
+            return store.create(OBJECT, new byte[1]);
+        }
+    }
+
     private void useWebIdentity() throws IOException {
         set("aws.roleArn", ROLE);
         set("aws.webIdentityTokenFile", Files.writeString(directory.resolve("token"), "token"));
     }
 
     private void save(String bucket) {
-        try (ObjectStore store = ObjectStore.open(new StoreSettings(aws.endpoint(), null, null));
+        try (ObjectStore store = ObjectStore.open(settings());
                 ObjectUpload upload = store.upload(new ObjectLocation(bucket, "a.db"), 1)) {
             upload.write(ByteBuffer.allocate(1));
             upload.complete();

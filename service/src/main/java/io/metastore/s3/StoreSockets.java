@@ -1,0 +1,131 @@
+package io.metastore.s3;
+
+import io.metastore.text.Reasons;
+import io.metastore.tls.PemFile;
+import io.metastore.tls.UnusableCertificateException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.http.SystemPropertyTlsKeyManagersProvider;
+
+/**
+ * Creates sockets with TLS that trust the authorities in {@code AWS_CA_BUNDLE}, or else those of
+ * Java, and that can be closed while a write is blocked. Any thread.
+ */
+final class StoreSockets extends SSLSocketFactory {
+    /** Without such a limit, closing waits for the thread that writes. */
+    private static final int LINGER_SECONDS = 1;
+
+    private final byte @Nullable [] bundle;
+    private final SSLSocketFactory sockets;
+
+    private StoreSockets(byte @Nullable [] bundle, @Nullable KeyStore authorities)
+            throws GeneralSecurityException {
+        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(authorities);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(
+                SystemPropertyTlsKeyManagersProvider.create().keyManagers(),
+                trust.getTrustManagers(),
+                null);
+        this.bundle = bundle;
+        this.sockets = context.getSocketFactory();
+    }
+
+    /**
+     * Returns {@code last} unless the bundle has changed, because Java keeps open connections for
+     * each factory.
+     *
+     * @throws UnusableCertificateException if the bundle cannot be used
+     */
+    static StoreSockets current(@Nullable StoreSockets last) {
+        Path file = StoreVariable.AWS_CA_BUNDLE.file().orElse(null);
+        try {
+            if (file == null) {
+                return last == null ? new StoreSockets(null, null) : last;
+            }
+            byte[] bundle = read(file);
+            return last != null && Arrays.equals(last.bundle, bundle)
+                    ? last
+                    : new StoreSockets(bundle, authorities(PemFile.parse(file, bundle)));
+        } catch (GeneralSecurityException | IOException | UnusableCertificateException e) {
+            throw new UnusableCertificateException(
+                    "cannot use %s: %s"
+                            .formatted(
+                                    file == null ? "Java's trust store" : "AWS_CA_BUNDLE",
+                                    e.getMessage()),
+                    e);
+        }
+    }
+
+    private static byte[] read(Path file) throws IOException {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw new IOException(Reasons.of(file, e), e);
+        }
+    }
+
+    private static KeyStore authorities(PemFile bundle)
+            throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        for (X509Certificate certificate : bundle.certificates()) {
+            store.setCertificateEntry(String.valueOf(store.size()), certificate);
+        }
+        return store;
+    }
+
+    private static Socket closable(Socket socket) throws IOException {
+        socket.setSoLinger(true, LINGER_SECONDS);
+        return socket;
+    }
+
+    @Override
+    public Socket createSocket(Socket plain, String host, int port, boolean autoClose)
+            throws IOException {
+        return closable(sockets.createSocket(plain, host, port, autoClose));
+    }
+
+    @Override
+    public Socket createSocket(String host, int port) throws IOException {
+        return closable(sockets.createSocket(host, port));
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port) throws IOException {
+        return closable(sockets.createSocket(host, port));
+    }
+
+    @Override
+    public Socket createSocket(String host, int port, InetAddress local, int localPort)
+            throws IOException {
+        return closable(sockets.createSocket(host, port, local, localPort));
+    }
+
+    @Override
+    public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort)
+            throws IOException {
+        return closable(sockets.createSocket(host, port, local, localPort));
+    }
+
+    @Override
+    public String[] getDefaultCipherSuites() {
+        return sockets.getDefaultCipherSuites();
+    }
+
+    @Override
+    public String[] getSupportedCipherSuites() {
+        return sockets.getSupportedCipherSuites();
+    }
+}
