@@ -145,7 +145,8 @@ final class ArchitectureTest {
                     .mayOnlyBeAccessedByLayers(
                             "app", "node", "apply", "backup", "datadir", "migration")
                     .whereLayer("alarm")
-                    .mayOnlyBeAccessedByLayers("node", "apply", "backup", "migration", "continuous")
+                    .mayOnlyBeAccessedByLayers(
+                            "node", "apply", "backup", "datadir", "migration", "continuous")
                     .whereLayer("standby")
                     .mayOnlyBeAccessedByLayers("node", "apply", "datadir", "replication")
                     .whereLayer("level")

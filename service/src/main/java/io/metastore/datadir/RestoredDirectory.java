@@ -20,6 +20,7 @@ import io.metastore.member.MemberStore;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.RestoredLog;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,10 +52,17 @@ public final class RestoredDirectory {
             "auth/authEnabled".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] OFF = {0};
 
+    private static final int DELETE_TRIES_MAX = 100;
+
     private final Path directory;
     private final Path wal;
     private final Identity identity;
     private final boolean checkpoint;
+
+    /** What must not stay behind. Like {@link #abandoned}, it is guarded by this object. */
+    private final List<Path> created = new ArrayList<>();
+
+    private boolean abandoned;
 
     /**
      * Prepares to create a directory.
@@ -103,6 +111,25 @@ public final class RestoredDirectory {
                 : createApart(content);
     }
 
+    /**
+     * Deletes what {@link #create} has written so far, and makes it fail. A complete directory
+     * stays. Any thread.
+     */
+    public synchronized void abandon() throws IOException {
+        abandoned = true;
+        for (int tries = 1; ; tries++) {
+            try {
+                deleteCreated();
+                return;
+            } catch (IOException | UncheckedIOException e) {
+                // The restore still creates and deletes files.
+                if (tries == DELETE_TRIES_MAX) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     /** Fills {@code member}, with temporary files in {@code fresh}. */
     @FunctionalInterface
     private interface Content {
@@ -122,49 +149,76 @@ public final class RestoredDirectory {
                             .formatted(fresh));
         }
         try {
+            unlessAbandoned(() -> created.add(PrivateFiles.createDirectory(fresh)));
             RestoredState restored = content.write(fresh, fresh.resolve(MEMBER));
             DirectoryTree.sync(fresh);
             Files.delete(fresh.resolve(WORK));
             Path target = exists ? directory.resolve(MEMBER) : directory;
-            DurableFiles.move(exists ? fresh.resolve(MEMBER) : fresh, target);
+            unlessAbandoned(
+                    () -> DurableFiles.move(exists ? fresh.resolve(MEMBER) : fresh, target));
             return restored;
         } finally {
-            DirectoryTree.delete(fresh);
+            deleteCreated();
         }
     }
 
     /** Either directory may be a mount point, and one may be inside the other. */
     private RestoredState createApart(Content content) throws IOException {
         requireEmpty("--wal-dir", wal);
-        Path member = directory.resolve(MEMBER);
         Path fresh = directory.resolve(MEMBER + FRESH);
         Path staged = wal.resolve("log" + FRESH);
-        List<Path> created = new ArrayList<>(List.of(fresh, staged, member.resolve(LogPlace.NAME)));
         try {
-            for (Path needed : List.of(directory, member, wal)) {
-                if (!Files.exists(needed)) {
-                    created.add(PrivateFiles.createDirectory(needed));
-                    DurableFiles.sync(absolute(needed).getParent());
-                }
-            }
-            new LogPlace(directory).write(wal, null);
+            unlessAbandoned(() -> prepareApart(fresh, staged));
             RestoredState restored = content.write(fresh, staged);
             DirectoryTree.delete(fresh);
-            // The cluster file makes it the data of a member, so it comes last.
-            for (String name :
-                    DirectoryNames.of(staged).stream()
-                            .sorted(Comparator.comparing(ClusterFile.NAME::equals))
-                            .toList()) {
-                created.add(wal.resolve(name));
-                DurableFiles.move(staged.resolve(name), wal.resolve(name));
-            }
-            Files.delete(staged);
-            created.clear();
+            unlessAbandoned(() -> moveToWal(staged));
             return restored;
         } finally {
-            for (Path path : created) {
-                DirectoryTree.delete(path);
+            deleteCreated();
+        }
+    }
+
+    private void prepareApart(Path fresh, Path staged) throws IOException {
+        Path member = directory.resolve(MEMBER);
+        created.addAll(List.of(fresh, staged, member.resolve(LogPlace.NAME)));
+        for (Path needed : List.of(directory, member, wal)) {
+            if (!Files.exists(needed)) {
+                created.add(PrivateFiles.createDirectory(needed));
+                DurableFiles.sync(absolute(needed).getParent());
             }
+        }
+        new LogPlace(directory).write(wal, null);
+    }
+
+    private void moveToWal(Path staged) throws IOException {
+        // The cluster file makes it the data of a member, so it comes last.
+        for (String name :
+                DirectoryNames.of(staged).stream()
+                        .sorted(Comparator.comparing(ClusterFile.NAME::equals))
+                        .toList()) {
+            created.add(wal.resolve(name));
+            DurableFiles.move(staged.resolve(name), wal.resolve(name));
+        }
+        Files.delete(staged);
+        created.clear();
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /** What {@link #abandon} has begun to delete must not become a data directory. */
+    private synchronized void unlessAbandoned(Step step) throws IOException {
+        if (abandoned) {
+            throw new DataDirectoryException("the restore was interrupted");
+        }
+        step.run();
+    }
+
+    private synchronized void deleteCreated() throws IOException {
+        for (Path path : created) {
+            DirectoryTree.delete(path);
         }
     }
 

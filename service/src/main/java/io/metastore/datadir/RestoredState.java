@@ -1,8 +1,12 @@
 package io.metastore.datadir;
 
+import io.metastore.alarm.AlarmStore;
+import io.metastore.api.etcdserverpb.AlarmMember;
+import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.mvcc.MvccStore;
+import java.util.List;
 
 /**
  * The initial state of a restored cluster.
@@ -10,13 +14,24 @@ import io.metastore.mvcc.MvccStore;
  * @param revision the current revision
  * @param compactRevision the compact revision; -1 if there is none
  * @param keys the number of live keys
+ * @param alarms the types of the alarms that are raised
  */
-public record RestoredState(long revision, long compactRevision, long keys) {
+public record RestoredState(
+        long revision, long compactRevision, long keys, List<AlarmType> alarms) {
+    public RestoredState {
+        alarms = List.copyOf(alarms);
+    }
+
     static RestoredState of(Engine engine) {
         var store = new MvccStore(engine);
         return new RestoredState(
                 store.revision(),
                 store.compactRevision(),
-                engine.count(Keyspace.LATEST, new byte[0], null));
+                engine.count(Keyspace.LATEST, new byte[0], null),
+                AlarmStore.raised(engine).stream()
+                        .map(AlarmMember::getAlarm)
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 }

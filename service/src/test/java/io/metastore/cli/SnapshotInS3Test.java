@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.cli.tool.ExitCode;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,6 +73,61 @@ class SnapshotInS3Test {
         assertThat(status()).as(tool.err()).isZero();
         assertThat(tool.out()).isEqualTo(ToolRun.etcdStatus("3.7") + "\n");
         assertNothingLeft();
+    }
+
+    @Test
+    void an_object_that_is_no_snapshot_is_explained() {
+        s3.objects.put(OBJECT, new byte[] {'P', 'K', 3, 4});
+        assertThat(status()).isEqualTo(ExitCode.FAILURE);
+        assertThat(tool.err()).contains(ADDRESS, "download and unpack", "unzip monday.db");
+
+        s3.objects.put("/backups/prod/segments/000000000001", new byte[] {40, 1});
+        assertThat(tool.run("snapshot", "status", "s3://backups/prod/segments/000000000001"))
+                .isEqualTo(ExitCode.FAILURE);
+        assertThat(tool.err()).contains("belongs to the continuous backup at s3://backups/prod;");
+    }
+
+    /** Runs a command in a process of its own. */
+    static final class Program {
+        private Program() {}
+
+        public static void main(String[] arguments) {
+            System.exit(new ToolRun().run(arguments));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"restore, --data-dir, data", "status, --temp-dir, ."})
+    void a_command_that_is_terminated_leaves_nothing(String command, String flag, String name)
+            throws IOException, InterruptedException {
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            silent.setSoTimeout(120_000);
+            Process process =
+                    new ProcessBuilder(
+                                    Path.of(System.getProperty("java.home"), "bin", "java")
+                                            .toString(),
+                                    "-XX:TieredStopAtLevel=1",
+                                    "-Daws.accessKeyId=user",
+                                    "-Daws.secretAccessKey=password",
+                                    "-Daws.disableEc2Metadata=true",
+                                    "-cp",
+                                    System.getProperty("java.class.path"),
+                                    Program.class.getName(),
+                                    "snapshot",
+                                    command,
+                                    ADDRESS,
+                                    "--s3-endpoint=http://127.0.0.1:" + silent.getLocalPort(),
+                                    flag + "=" + directory.resolve(name))
+                            .start();
+            try (Socket download = silent.accept()) {
+                assertThat(directory).isNotEmptyDirectory();
+                process.destroy();
+                assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+            } finally {
+                process.destroyForcibly();
+            }
+        }
+        assertThat(directory).isEmptyDirectory();
     }
 
     @Test

@@ -9,9 +9,11 @@ import io.metastore.datadir.StartDirectory;
 import io.metastore.disk.Modes;
 import io.metastore.migration.Fixture;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -231,6 +233,81 @@ class SnapshotRestoreTest {
         Path snapshot = ToolRun.etcdSnapshot("3.7", directory);
         assertThat(restore(snapshot, flags.split(" +", -1))).isEqualTo(ExitCode.USAGE);
         assertThat(tool.err().lines()).hasSize(1);
+        assertNothingLeft();
+    }
+
+    @Test
+    void the_alarms_of_a_backup_are_named_with_their_remedy() {
+        assertThat(restore(ToolRun.etcdSnapshot("3.7", directory))).isZero();
+        assertThat(tool.err()).containsOnlyOnce("alarm NOSPACE").contains("metastore alarm disarm");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 504b0304, unzip",
+        "0, 1f8b08, gzip -dc",
+        "0, 28b52ffd, zstd -dc",
+        "0, fd377a585a00, xz -dc",
+        "0, 425a6839, bzip2 -dc",
+        "0, 04224d18, lz4 -dc",
+        "257, 7573746172, tar -xf"
+    })
+    void a_packed_snapshot_gets_the_command_that_unpacks_it(
+            int offset, String magic, String command) throws IOException {
+        byte[] content =
+                ByteBuffer.allocate(1024)
+                        .put((byte) 'x')
+                        .put(offset, HexFormat.of().parseHex(magic))
+                        .array();
+        Path file = Files.write(directory.resolve("backup.db"), content);
+
+        assertRefused(file, command + " " + file);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "format, MetaStore continuous backup",
+        "formats/000000000001, MetaStore continuous backup",
+        "segments/000000000007, (any bytes",
+        "bases/000000000001-0b5e7e3c-5d0f-4a53-9d55-6f1c1f1f6a10.db, (encrypted"
+    })
+    void a_file_of_a_continuous_backup_leads_to_its_location(String name, String content)
+            throws IOException {
+        Path file = directory.resolve("prod").resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, content);
+        String advice = "\"snapshot restore %s\"".formatted(directory.resolve("prod"));
+
+        assertRefused(file, advice);
+        assertThat(restore(file, "--key-file", "key")).isEqualTo(ExitCode.FAILURE);
+        assertThat(tool.err()).contains(advice);
+        assertRefused(Files.copy(file, directory.resolve(file.getFileName())), "continuous backup");
+    }
+
+    @Test
+    void a_base_without_encryption_is_a_snapshot() throws IOException {
+        Path base =
+                Files.createDirectories(directory.resolve("prod/bases"))
+                        .resolve("000000000001-a.db");
+        Files.move(ToolRun.etcdSnapshot("3.7", directory), base);
+
+        assertThat(tool.run("snapshot", "status", base.toString())).isZero();
+    }
+
+    @Test
+    void a_directory_with_segments_is_a_location() throws IOException {
+        Path location = directory.resolve("bases/202601311200");
+        Files.createDirectories(location.resolve("segments"));
+
+        assertRefused(location, "continuous backup");
+        assertThat(tool.err()).doesNotContain("belongs to");
+    }
+
+    private void assertRefused(Path file, String advice) {
+        assertThat(tool.run("snapshot", "status", file.toString())).isEqualTo(ExitCode.FAILURE);
+        assertThat(tool.err()).contains(advice);
+        assertThat(restore(file)).isEqualTo(ExitCode.FAILURE);
+        assertThat(tool.err()).contains(advice);
         assertNothingLeft();
     }
 

@@ -35,6 +35,8 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RestoredDirectoryTest {
     private static final Map<String, List<String>> THREE =
@@ -88,6 +90,28 @@ class RestoredDirectoryTest {
         var b = new ClusterFile(directory.resolve("b/member")).read().orElseThrow();
         assertThat(a.getCluster()).isEqualTo(b.getCluster());
         assertThat(a.getMemberId()).isNotEqualTo(b.getMemberId());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a/member", "wal"})
+    void an_abandoned_restore_is_deleted_at_once_and_never_completed(String wal) {
+        var member = new NewMember("a", THREE, "token");
+        var fresh =
+                new RestoredDirectory(
+                        directory.resolve("a"), directory.resolve(wal), member, false);
+        List<String> left = new ArrayList<>();
+        RestoredDirectory.Source source =
+                room -> {
+                    fresh.abandon();
+                    left.addAll(DirectoryNames.of(directory));
+                    return BackupReader.open(backup);
+                };
+
+        assertThatThrownBy(() -> fresh.create(source, RestoreOptions.DEFAULT, false))
+                .isInstanceOfAny(IOException.class, RuntimeException.class);
+
+        assertThat(left).containsExactly("backup.db");
+        assertThat(DirectoryNames.of(directory)).containsExactly("backup.db");
     }
 
     /** Members of one cluster may be restored for different engines. */

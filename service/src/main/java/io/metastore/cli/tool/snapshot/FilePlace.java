@@ -23,9 +23,15 @@ record FilePlace(Path file) implements SnapshotPlace {
 
     @Override
     public BackupReader open(Path room, Progress progress) {
+        if (MistakenFile.isLocation(file)) {
+            throw new ToolFailure(
+                    "%s is a continuous backup, not a snapshot; %s"
+                            .formatted(file, MistakenFile.commands(file.toString())));
+        }
         if (!Files.isRegularFile(file)) {
             throw new ToolFailure("there is no snapshot file " + file);
         }
+        MistakenFile.refuseAsSnapshot(file, file.toString());
         return BackupReader.open(file, progress::at);
     }
 

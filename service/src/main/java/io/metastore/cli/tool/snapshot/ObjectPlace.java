@@ -50,6 +50,7 @@ final class ObjectPlace implements SnapshotPlace {
                     target,
                     (done, total) -> progress.at("downloading the snapshot:", done, total));
         }
+        MistakenFile.refuseAsSnapshot(file, location.toString());
         return BackupReader.open(file, progress::at);
     }
 

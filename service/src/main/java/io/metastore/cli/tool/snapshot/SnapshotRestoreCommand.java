@@ -1,8 +1,10 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.StateSource;
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.OutputOptions;
 import io.metastore.cli.tool.Progress;
@@ -14,12 +16,14 @@ import io.metastore.continuous.Location;
 import io.metastore.datadir.NewMember;
 import io.metastore.datadir.RestoredDirectory;
 import io.metastore.datadir.RestoredState;
+import io.metastore.datadir.ShellWord;
 import io.metastore.migration.EtcdDirectory;
 import io.metastore.migration.EtcdFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -171,9 +175,7 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
         RestoredState restored;
         try {
             restored =
-                    point.areGiven()
-                                    || location.hasKey()
-                                    || Files.isRegularFile(Path.of(place, Location.FORMAT))
+                    point.areGiven() || location.hasKey() || MistakenFile.isLocation(Path.of(place))
                             ? fromLocation(created, target)
                             : fromSnapshot(created, target, options);
         } catch (ToolFailure | ToolUsageException e) {
@@ -183,6 +185,7 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             restored = fromLocation(created, target);
         }
         print(created, target, restored);
+        warnOfAlarms(restored.alarms());
         return ExitCode.OK;
     }
 
@@ -197,16 +200,22 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     }
 
     private RestoredState fromLocation(NewMember created, Path target) {
+        MistakenFile.refuseAsLocation(place);
+        if (Files.isRegularFile(Path.of(place))) {
+            MistakenFile.refuseAsSnapshot(Path.of(place), place);
+        }
         boolean given = spec.commandLine().getParseResult().hasMatchedOption("--bump-revision");
         var restore =
                 new ContinuousRestore(
                         context, point, given ? bumpRevision : null, created.peerUrls().size() > 1);
         continuous = restore;
         var fresh = fresh(created, target);
-        return location.use(
-                place,
-                (shelf, key) ->
-                        restore.run(Location.open(shelf, key), fresh, progress, disableAuth));
+        try (var interrupted = new ExitHook(fresh::abandon)) {
+            return location.use(
+                    place,
+                    (shelf, key) ->
+                            restore.run(Location.open(shelf, key), fresh, progress, disableAuth));
+        }
     }
 
     private RestoredDirectory fresh(NewMember created, Path target) {
@@ -233,7 +242,8 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     private RestoredState restore(
             SnapshotPlace snapshot, RestoredDirectory directory, RestoreOptions options)
             throws IOException {
-        try (var shown = progress.begin(context, "")) {
+        try (var interrupted = new ExitHook(directory::abandon);
+                var shown = progress.begin(context, "")) {
             return directory.create(room -> open(snapshot, room, shown), options, disableAuth);
         }
     }
@@ -257,6 +267,20 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             throw new ToolUsageException("--mark-compacted requires --bump-revision");
         }
         return new RestoreOptions(skipHashCheck, bumpRevision);
+    }
+
+    private void warnOfAlarms(List<AlarmType> alarms) {
+        for (AlarmType alarm : alarms) {
+            context.console()
+                    .error(
+                            "warning: the backup has the alarm %s, so the new cluster refuses writes; %s, run: %s alarm disarm"
+                                    .formatted(
+                                            alarm,
+                                            alarm == AlarmType.NOSPACE
+                                                    ? "once it runs with enough --quota-backend-bytes"
+                                                    : "once it runs and you trust its data",
+                                            ShellWord.program()));
+        }
     }
 
     private void print(NewMember created, Path target, RestoredState restored) {

@@ -3,6 +3,7 @@ package io.metastore.cli.tool.snapshot;
 import io.metastore.backup.BackupReader;
 import io.metastore.backup.BackupStatus;
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.OutputOptions;
 import io.metastore.cli.tool.ProgressOption;
@@ -65,7 +66,8 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
 
     private BackupStatus status(SnapshotPlace snapshot) throws IOException {
         Path room = Files.createTempDirectory(temporary, "metastore-snapshot");
-        try (var shown = progress.begin(context, "");
+        try (var interrupted = new ExitHook(() -> DirectoryTree.delete(room));
+                var shown = progress.begin(context, "");
                 BackupReader reader = snapshot.open(room, shown)) {
             // A database copied from a data directory has no checksum, which is not an error.
             if (reader.hasHash()) {
