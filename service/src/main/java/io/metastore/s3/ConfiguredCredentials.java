@@ -17,7 +17,6 @@ import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
-import software.amazon.awssdk.utils.SystemSetting;
 
 /**
  * The credentials of the first source that is configured, in the order of the SDK. The SDK's own
@@ -57,10 +56,7 @@ final class ConfiguredCredentials implements AwsCredentialsProvider, SdkAutoClos
 
     /** Reads the configuration. Sends nothing yet. */
     static ConfiguredCredentials find() {
-        if (isSet(
-                StoreVariable.AWS_ACCESS_KEY_ID_FILE,
-                StoreVariable.AWS_SECRET_ACCESS_KEY_FILE,
-                StoreVariable.AWS_SESSION_TOKEN_FILE)) {
+        if (FileCredentials.areNamed()) {
             return new ConfiguredCredentials("the files in AWS_*_FILE", FileCredentials::new);
         }
         if (isSet(SdkSystemSetting.AWS_ACCESS_KEY_ID, SdkSystemSetting.AWS_SECRET_ACCESS_KEY)) {
@@ -123,7 +119,7 @@ final class ConfiguredCredentials implements AwsCredentialsProvider, SdkAutoClos
                 });
     }
 
-    private static boolean isSet(SystemSetting... settings) {
+    private static boolean isSet(SdkSystemSetting... settings) {
         return Stream.of(settings).anyMatch(s -> !isBlank(s.getStringValue().orElse(null)));
     }
 

@@ -13,6 +13,8 @@ import software.amazon.awssdk.services.s3.model.InvalidObjectStateException;
 final class ErrorMessages {
     private static final String CREDENTIALS =
             "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE for ~/.aws/credentials";
+    private static final String KEY_FILES =
+            "check the files in AWS_ACCESS_KEY_ID_FILE and AWS_SECRET_ACCESS_KEY_FILE";
     private static final String TRUST =
             "set AWS_CA_BUNDLE to a PEM file with the certificate of its authority";
     private static final int FORBIDDEN = 403;
@@ -72,7 +74,10 @@ final class ErrorMessages {
             case "PreconditionFailed" -> "the object changed during the download; try again";
             case "InvalidAccessKeyId", "SignatureDoesNotMatch" ->
                     "%s does not accept the credentials (%s); %s"
-                            .formatted(store, code, CREDENTIALS);
+                            .formatted(
+                                    store,
+                                    code,
+                                    FileCredentials.areNamed() ? KEY_FILES : CREDENTIALS);
             case "ExpiredToken", "InvalidToken", "TokenRefreshRequired" ->
                     "%s does not accept the session token (%s); get new credentials"
                             .formatted(store, code);

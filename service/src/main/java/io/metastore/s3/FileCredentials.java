@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -18,6 +19,14 @@ import software.amazon.awssdk.core.SdkSystemSetting;
  */
 final class FileCredentials implements AwsCredentialsProvider {
     private static final int READS_MAX = 4;
+
+    static boolean areNamed() {
+        return Stream.of(
+                        StoreVariable.AWS_ACCESS_KEY_ID_FILE,
+                        StoreVariable.AWS_SECRET_ACCESS_KEY_FILE,
+                        StoreVariable.AWS_SESSION_TOKEN_FILE)
+                .anyMatch(variable -> variable.file().isPresent());
+    }
 
     /** Reads until it gets the same twice, because a renewal between two files mixes the keys. */
     @Override

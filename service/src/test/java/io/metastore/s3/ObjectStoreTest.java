@@ -360,6 +360,14 @@ final class ObjectStoreTest {
     }
 
     @Test
+    void refused_keys_from_files_lead_to_the_files() throws IOException {
+        useKeyFiles("first");
+        aws.respondOnce(403, FakeAws.error("SignatureDoesNotMatch", "no"));
+
+        assertThatThrownBy(this::create).hasMessageContaining("AWS_SECRET_ACCESS_KEY_FILE");
+    }
+
+    @Test
     void a_file_replaces_only_its_own_variable() throws IOException {
         useKeyFiles("unused");
         set("aws.accessKeyIdFile", "");
