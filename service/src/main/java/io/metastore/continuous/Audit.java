@@ -56,8 +56,11 @@ public final class Audit {
                         Location.digits(wanted.getFirstSegment()),
                         (name, bytes) -> listed.put(Location.BASES + "/" + name, bytes));
         Long bytes = listed.get(wanted.getName());
-        if (bytes == null || !location.shelf().exists(wanted.getName())) {
+        if (!location.shelf().exists(wanted.getName())) {
             throw location.damage(wanted.getName(), Location.MISSING);
+        }
+        if (bytes == null) {
+            throw unlisted(wanted.getName());
         }
         // Encryption adds to the size.
         if (wanted.equals(base) ? bytes != baseBytes : bytes < wanted.getBytes()) {
@@ -81,12 +84,15 @@ public final class Audit {
             if (bytes == null || (known == null ? hasTime.getAsBoolean() : !known.equals(bytes))) {
                 var unused = location.segment(number);
                 if (bytes == null) {
-                    throw new LocationException(
-                            location.shelf().show(Location.segmentName(number))
-                                    + " exists, but the list of the location lacks it");
+                    throw unlisted(Location.segmentName(number));
                 }
                 sizes.put(number, bytes);
             }
         }
+    }
+
+    private LocationException unlisted(String name) {
+        return new LocationException(
+                location.shelf().show(name) + " exists, but the list of the location lacks it");
     }
 }

@@ -124,7 +124,7 @@ public final class Catalog {
         if (base.getFirstSegment() < oldest()) {
             return;
         }
-        if (!bases.contains(base.getName())) {
+        if (!bases.contains(base.getName()) && !location.shelf().exists(base.getName())) {
             damage.put(last.getChapter(), shown(base.getName()) + " is missing");
             return;
         }

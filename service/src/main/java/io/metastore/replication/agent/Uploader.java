@@ -104,10 +104,10 @@ final class Uploader implements SegmentWriter.Target, AutoCloseable {
     }
 
     private boolean store(long number, byte[] file) {
-        while (true) {
+        for (int failures = 0; ; failures++) {
             try {
                 boolean ours = location.store(number, file);
-                if (ours && failing) {
+                if (ours && failures > 1) {
                     status.log.log("the location takes changes again");
                 }
                 failing = false;
