@@ -388,4 +388,41 @@ class ContinuousBackupTest {
         Files.writeString(place().resolve("format"), "MetaStore continuous backup\nversion: 2\n");
         assertThat(failure()).contains("has version 2", "use a newer MetaStore");
     }
+
+    @Test
+    void verify_tells_the_age_and_fails_if_it_is_too_high() throws IOException {
+        tenSeconds();
+        assertThat(run("backup verify")).as(tool.err()).isZero();
+        assertThat(tool.out()).containsPattern("The newest point is 2020-01-0.*h.* ago");
+        assertThat(run("backup verify", "--max-age=1d")).isNotZero();
+        assertThat(tool.out() + tool.err())
+                .contains("--max-age is 1d")
+                .doesNotContain("can be restored");
+        assertThat(run("backup verify", "--max-age=36500d")).isZero();
+    }
+
+    @Test
+    void prune_deletes_what_is_too_old_and_leaves_no_damage() throws IOException {
+        Feed feed = tenSeconds();
+        feed.base();
+        feed.puts(4);
+        assertThat(run("backup prune", "--keep=1h")).isZero();
+        assertThat(tool.out()).isEqualTo("Nothing is old enough.\n");
+        assertThat(run("backup prune", "--keep=2s", "--dry-run")).isZero();
+        assertThat(segment(1)).exists();
+        assertThat(run("backup prune", "--keep=2s")).isZero();
+        assertThat(segment(1)).doesNotExist();
+        assertThat(run("backup verify")).as(tool.out()).isZero();
+        assertThat(value()).isEqualTo("at15");
+    }
+
+    @Test
+    void a_restore_warns_if_the_last_mark_is_seconds_before_its_time() throws IOException {
+        Feed feed = tenSeconds();
+        feed.second += 7;
+        feed.puts(3);
+        assertThat(value("--to-time=" + START.plusSeconds(16))).isEqualTo("at10");
+        assertThat(tool.err())
+                .contains("warning: the agent did not see the cluster for 6 s", "Revision 12");
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ final class EtcdSwitchTest {
     @TempDir private Path directory;
 
     private final StandbySite data = new StandbySite(1);
-    private final StandbySite target = new StandbySite(2);
+    private final StandbySite target = new StandbySite(20);
     private final FakeEtcd etcd = new FakeEtcd(data);
     private final List<BackgroundRun> running = new ArrayList<>();
 
@@ -176,5 +177,42 @@ final class EtcdSwitchTest {
         etcd.oldMetaStore = true;
 
         assertEnds(start("switch", 0, "--dry-run"), 1, "Upgrade it first");
+    }
+
+    @Test
+    void the_alarm_of_a_switch_whose_target_is_gone_can_be_taken_back() throws Exception {
+        sealed("1m").kill();
+        assertThat(etcd.corrupt).isNotEmpty();
+        assertThat(start("switch", 0, "--abort", "--target-gone").exitCode()).isZero();
+        assertThat(etcd.corrupt).isEmpty();
+    }
+
+    @Test
+    void a_change_of_users_under_the_alarm_of_etcd_3_5_ends_the_switch() throws Exception {
+        etcd.version = "3.5.33";
+        running.get(0).kill();
+        data.protect("secret");
+        BackgroundRun change =
+                start("switch", 0, "--yes", "--skip-hash-check", "--from-user=root:secret");
+        change.await("waits", () -> change.run.out().contains("Stop all members of etcd now"));
+        var unused =
+                data.authAsRoot("secret")
+                        .roleAdd(AuthRoleAddRequest.newBuilder().setName("intruder").build());
+        assertEnds(change, 1, "etcd 3.5 lets any client do that");
+    }
+
+    @Test
+    void an_etcd_that_is_too_old_ends_the_agent() throws Exception {
+        etcd.version = "3.4.16";
+        var agent =
+                new BackgroundRun(
+                        running,
+                        List.of(
+                                "backup",
+                                "run",
+                                directory.resolve("location").toString(),
+                                "--endpoints=" + etcd.urls.get(0),
+                                "--work-dir=" + directory.resolve("agent")));
+        assertEnds(agent, 1, "runs etcd 3.4.16; the source must be MetaStore or etcd 3.5 to 3.7");
     }
 }

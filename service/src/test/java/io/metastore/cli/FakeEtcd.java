@@ -51,6 +51,7 @@ final class FakeEtcd implements AutoCloseable {
 
     volatile boolean oldMetaStore;
     volatile long leader = 1;
+    volatile String version = "3.7.3";
 
     /** Whether another cluster answers at their addresses. */
     volatile BooleanSupplier replaced = () -> false;
@@ -145,6 +146,7 @@ final class FakeEtcd implements AutoCloseable {
     private StatusResponse status(long id) {
         return StatusResponse.newBuilder()
                 .setLeader(leader)
+                .setVersion(version)
                 .setHeader(
                         ResponseHeader.newBuilder()
                                 .setClusterId(
@@ -203,7 +205,7 @@ final class FakeEtcd implements AutoCloseable {
                             near.close(status, new Metadata());
                         }
                     },
-                    new Metadata());
+                    headers);
             far.request(1_000_000);
             near.request(1_000_000);
             return new ServerCall.Listener<>() {

@@ -4,12 +4,18 @@ import com.google.protobuf.ByteString;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.api.etcdserverpb.AuthEnableRequest;
 import io.metastore.api.etcdserverpb.AuthGrpc;
+import io.metastore.api.etcdserverpb.AuthUserAddRequest;
+import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.metastore.api.etcdserverpb.AuthenticateRequest;
 import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.HashKVRequest;
@@ -67,6 +73,34 @@ final class StandbySite implements AutoCloseable {
 
     AuthGrpc.AuthBlockingStub auth() {
         return AuthGrpc.newBlockingStub(channel);
+    }
+
+    @SuppressWarnings("CheckReturnValue") // they fail with exceptions
+    void protect(String password) {
+        auth().userAdd(
+                        AuthUserAddRequest.newBuilder()
+                                .setName("root")
+                                .setPassword(password)
+                                .build());
+        auth().userGrantRole(
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("root")
+                                .setRole("root")
+                                .build());
+        auth().authEnable(AuthEnableRequest.getDefaultInstance());
+    }
+
+    AuthGrpc.AuthBlockingStub authAsRoot(String password) {
+        var headers = new Metadata();
+        headers.put(
+                Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
+                auth().authenticate(
+                                AuthenticateRequest.newBuilder()
+                                        .setName("root")
+                                        .setPassword(password)
+                                        .build())
+                        .getToken());
+        return auth().withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     void put(String key, String value) {

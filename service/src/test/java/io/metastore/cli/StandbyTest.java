@@ -3,22 +3,29 @@ package io.metastore.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.grpc.Metadata;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.MetadataUtils;
+import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.StandbyState.Mode;
-import io.metastore.api.etcdserverpb.AuthEnableRequest;
 import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
-import io.metastore.api.etcdserverpb.AuthUserAddRequest;
-import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchGrpc;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.feed.HistoryRow;
+import io.metastore.feed.ImportStep;
+import io.metastore.mvcc.row.ChangeKind;
+import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.node.SoloMember;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -282,8 +289,12 @@ final class StandbyTest {
         assertThat(run("lost", a, b, "--events")).isZero();
         assertThat(tool.out())
                 .endsWith("{\"revision\":5,\"type\":\"delete\",\"key\":\"deleted\"}\n");
+        assertThat(run("lost", b, a)).isOne();
+        assertThat(tool.err())
+                .contains(
+                        "swapped", "standby lost --from %s --endpoints %s".formatted(a.url, b.url));
         assertThat(run("follow", b, a)).isOne();
-        assertThat(tool.err()).contains("Only an empty cluster");
+        assertThat(tool.err()).contains("Only an empty cluster", "Before you empty it");
         assertThat(run("follow", a, b)).isOne();
     }
 
@@ -314,6 +325,7 @@ final class StandbyTest {
         assertThat(b.status().getState().getObstacle())
                 .contains("compacted up to revision 5", "--backup");
         assertThat(b.revision()).isEqualTo(2);
+        assertThat(tool.run("standby", "status", "--endpoints", b.url)).isEqualTo(3);
 
         awaitEqual(follow(a, b, "--backup=" + location));
         assertThat(b.status().getState().getObstacle()).isEmpty();
@@ -321,8 +333,8 @@ final class StandbyTest {
 
     @Test
     void the_users_of_the_source_replace_the_one_of_the_follower() throws Exception {
-        protect(a, "of-a");
-        protect(b, "of-b");
+        a.protect("of-a");
+        b.protect("of-b");
         var follower = follow(a, b, "--from-user=root:of-a", "--user=root:of-b");
         follower.await("follows", () -> follower.run.err().contains("following"));
 
@@ -335,23 +347,6 @@ final class StandbyTest {
                 .hasMessageContaining("user name is empty");
     }
 
-    @SuppressWarnings("CheckReturnValue") // they fail with exceptions
-    private static void protect(StandbySite site, String password) {
-        site.auth()
-                .userAdd(
-                        AuthUserAddRequest.newBuilder()
-                                .setName("root")
-                                .setPassword(password)
-                                .build());
-        site.auth()
-                .userGrantRole(
-                        AuthUserGrantRoleRequest.newBuilder()
-                                .setUser("root")
-                                .setRole("root")
-                                .build());
-        site.auth().authEnable(AuthEnableRequest.getDefaultInstance());
-    }
-
     @Test
     void of_two_followers_one_stands_by_and_takes_over() throws Exception {
         BackgroundRun first = equalFollower();
@@ -362,5 +357,106 @@ final class StandbyTest {
         a.put("k", "1");
 
         awaitEqual(second);
+    }
+
+    @Test
+    void a_swapped_follow_does_not_suggest_to_empty_the_primary() {
+        a.put("k", "1");
+        assertThat(run("follow", b, a)).isOne();
+        assertThat(tool.err())
+                .contains("Are the flags swapped?")
+                .doesNotContain("Before you empty");
+        assertThat(run("follow", a, a)).isOne();
+        assertThat(tool.err()).contains("--from names the same cluster");
+    }
+
+    @Test
+    void a_follower_without_rights_leaves_the_target_alone_until_its_password_is_right()
+            throws Exception {
+        a.protect("new");
+        Path password = Files.writeString(directory.resolve("password"), "old\n");
+        var follower =
+                new BackgroundRun(
+                        running,
+                        List.of(
+                                "standby",
+                                "follow",
+                                "--from=" + a.url,
+                                "--to=" + b.url,
+                                "--from-user=root",
+                                "--from-password-file=" + password,
+                                "--work-dir=" + directory.resolve("work")));
+        follower.await("is refused", () -> follower.run.err().contains("cannot follow"));
+        assertThat(b.mode()).isEqualTo(Mode.PRIMARY);
+        Files.writeString(password, "\uFEFFnew\r\n");
+        follower.await("follows", () -> b.mode() == Mode.STANDBY);
+    }
+
+    @Test
+    void a_switch_whose_target_is_gone_says_whether_writes_are_blocked_and_can_be_undone()
+            throws Exception {
+        var gone = new StandbySite(3);
+        a.change(Action.YIELD, gone);
+        gone.close();
+        assertThat(run("switch", a, gone, "--yes")).isEqualTo(3);
+        assertThat(tool.err()).contains("Writes may be blocked", "--abort --target-gone");
+        assertThat(run("switch", a, gone, "--abort", "--target-gone")).as(tool.err()).isZero();
+        a.put("k", "1");
+        assertThat(run("switch", a, gone, "--yes")).isOne();
+    }
+
+    @Test
+    void a_first_copy_can_be_cancelled_and_the_cluster_keeps_its_users() throws IOException {
+        var unused = b.auth().roleAdd(AuthRoleAddRequest.newBuilder().setName("own").build());
+        long users = b.status().getAuthRevision();
+        b.change(Action.FOLLOW, a);
+        var row =
+                HistoryRow.newBuilder()
+                        .setKey(ByteString.copyFrom(HistoryKey.of(7, 0, ChangeKind.TOMBSTONE)))
+                        .setValue(
+                                KeyValue.newBuilder()
+                                        .setKey(StandbySite.bytes("k"))
+                                        .build()
+                                        .toByteString());
+        var data = ByteString.newOutput();
+        ImportStep.newBuilder().setRow(row).build().writeDelimitedTo(data);
+        assertThat(
+                        AdminGrpc.newBlockingStub(b.channel)
+                                .importChanges(
+                                        ImportRequest.newBuilder()
+                                                .setEpoch(b.status().getState().getEpoch())
+                                                .setSequence(1)
+                                                .setData(data.toByteString())
+                                                .build())
+                                .getState()
+                                .getLoadedBytes())
+                .isPositive();
+
+        String[] cancel = {"standby", "cancel", "--endpoints=" + b.url, "--work-dir=" + directory};
+        assertThat(tool.run("endpoint", "health", "--endpoints=" + b.url)).as(tool.err()).isZero();
+        assertThat(tool.out()).contains("is healthy (standby, loading its first copy)");
+        assertThat(tool.run(cancel)).as(tool.err()).isZero();
+        assertThat(b.status().getAuthRevision()).isEqualTo(users);
+        b.put("own", "1");
+        assertThat(b.revision()).isEqualTo(2);
+        assertThat(tool.run(cancel)).isOne();
+    }
+
+    @Test
+    void the_commands_for_endpoints_know_a_standby() {
+        equalFollower();
+        assertThat(tool.run("endpoint", "health", "--endpoints=" + b.url)).as(tool.err()).isZero();
+        assertThat(tool.out()).containsPattern("is healthy \\(standby, [0-9.]+ s behind\\)");
+        assertThat(
+                        tool.run(
+                                "endpoint",
+                                "status",
+                                "-w",
+                                "table",
+                                "--endpoints=" + a.url + "," + b.url))
+                .isZero();
+        assertThat(tool.out()).containsIgnoringCase("mode").contains("primary", "standby, ");
+        assertThat(tool.run("standby", "cancel", "--endpoints=" + a.url, "--work-dir=" + directory))
+                .isOne();
     }
 }

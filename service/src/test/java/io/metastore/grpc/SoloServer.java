@@ -90,6 +90,7 @@ public final class SoloServer implements AutoCloseable {
                 new SettingsGrpcService(calls, FlagSettings.service()),
                 new AuthGrpcService(
                         calls, node.authentication().service(), node.authentication().signIn()),
+                new ClusterGrpcService(calls, parts.cluster()),
                 new LeaseGrpcService(calls, parts.leases()),
                 new WatchGrpcService(calls, node.watches()),
                 new LockGrpcService(calls, parts.locks()),

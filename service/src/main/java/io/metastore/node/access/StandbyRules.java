@@ -12,6 +12,7 @@ import io.metastore.api.etcdserverpb.AuthUserGetRequest;
 import io.metastore.api.etcdserverpb.AuthUserListRequest;
 import io.metastore.api.etcdserverpb.DowngradeRequest;
 import io.metastore.api.etcdserverpb.LeaseLeasesRequest;
+import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.apply.TxnReads;
@@ -55,6 +56,10 @@ final class StandbyRules {
                 || kind == RequestKind.STATUS
                 || kind == RequestKind.REPAIR
                 || (request != null && ALWAYS.contains(request.getClass()))) {
+            return;
+        }
+        if (request instanceof SnapshotRequest && acceptsStandby && state.getLastRow().isEmpty()) {
+            // It has no keys. Whoever cancels the first copy needs the users.
             return;
         }
         boolean local =

@@ -1,9 +1,9 @@
 package io.metastore.node.maintenance;
 
+import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.engine.Engine;
 import io.metastore.node.access.Caller;
-import io.metastore.node.access.RequestKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -43,7 +43,7 @@ public final class BackupStream implements AutoCloseable {
      * @throws RuntimeException when the backup failed, or this member may no longer send it
      */
     public @Nullable SnapshotResponse poll() {
-        receiver.admit(RequestKind.LOCAL_READ);
+        receiver.admitRead(SnapshotRequest.getDefaultInstance());
         SnapshotResponse next = waiting.poll();
         if (next != null) {
             room.release();

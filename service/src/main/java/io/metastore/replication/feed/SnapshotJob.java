@@ -3,22 +3,14 @@ package io.metastore.replication.feed;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.KVGrpc;
-import io.metastore.api.etcdserverpb.MaintenanceGrpc;
-import io.metastore.api.etcdserverpb.SnapshotRequest;
-import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.backup.BackupReader;
-import io.metastore.disk.BackupDigest;
 import io.metastore.feed.Access;
 import io.metastore.feed.Base;
-import io.metastore.replication.Responses;
 import io.metastore.replication.Site;
-import io.metastore.replication.Spool;
 import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -28,13 +20,6 @@ import org.jspecify.annotations.Nullable;
  * etcd's API does not show. It has its own thread and connection, so it outlasts that of the feed.
  */
 final class SnapshotJob {
-    private static final int PARTS_AHEAD = 16;
-
-    /** A member may read its whole state before it sends the first part. */
-    private static final long FIRST_PART_MILLIS_MAX = 600_000;
-
-    private static final long PART_MILLIS_MAX = 60_000;
-
     /**
      * What the job has got.
      *
@@ -70,8 +55,14 @@ final class SnapshotJob {
             Site site, FeedReader.Sight after, Path file, Feed.@Nullable Keeper keeper)
             throws IOException {
         try {
-            try (site) {
-                save(site, file);
+            try {
+                // A member that responds has caught up.
+                var unused = site.ask(KVGrpc.getRangeMethod(), Site.CURRENT);
+                Snapshots.save(site, file);
+            } catch (StatusRuntimeException e) {
+                throw site.failed(e);
+            } finally {
+                site.close();
             }
             Access.Builder users = Access.newBuilder();
             long revision;
@@ -92,38 +83,6 @@ final class SnapshotJob {
             return new Result(revision, users.build(), base, site.host().steadyMillis());
         } finally {
             Files.deleteIfExists(file);
-        }
-    }
-
-    private static void save(Site site, Path file) {
-        var digest = new BackupDigest();
-        try (OutputStream out = site.host().create(file)) {
-            // A member that responds has caught up.
-            var unused = site.ask(KVGrpc.getRangeMethod(), Site.CURRENT);
-            try (var parts =
-                    new Responses<>(
-                            site.host(),
-                            site.stream(MaintenanceGrpc.getSnapshotMethod(), Integer.MAX_VALUE),
-                            PARTS_AHEAD,
-                            part -> {})) {
-                parts.sendLast(SnapshotRequest.getDefaultInstance());
-                for (SnapshotResponse part = parts.next(FIRST_PART_MILLIS_MAX);
-                        part != null;
-                        part = parts.next(PART_MILLIS_MAX)) {
-                    part.getBlob().writeTo(out);
-                    digest.update(part.getBlob().asReadOnlyByteBuffer());
-                }
-                if (!parts.isComplete()) {
-                    throw Responses.failure("the snapshot has stalled");
-                }
-            }
-        } catch (StatusRuntimeException e) {
-            throw site.failed(e);
-        } catch (IOException e) {
-            throw Spool.noRoom(Objects.requireNonNull(file.getParent()), e);
-        }
-        if (!BackupDigest.isBehind(digest.totalBytes()) || digest.mismatch().isPresent()) {
-            throw new ExplainedFailure("it has not arrived whole");
         }
     }
 }

@@ -36,7 +36,13 @@ public final class Epoch implements AutoCloseable {
 
     /** Is told how the imports go, by the thread of the epoch. */
     public interface Observer {
-        void confirmed(StandbyStatusResponse status);
+        /** Ends the epoch at the first failure. */
+        Observer IMPATIENT =
+                failure -> {
+                    throw failure;
+                };
+
+        default void confirmed(StandbyStatusResponse status) {}
 
         /** The imports are repeated, unless this throws. That ends the epoch. */
         void failed(ExplainedFailure failure);

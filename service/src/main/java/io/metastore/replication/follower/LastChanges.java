@@ -24,15 +24,14 @@ public final class LastChanges implements AutoCloseable {
 
     /** Takes over from the follower, unless the standby has changed since it had this status. */
     public LastChanges(Site source, Site target, StandbyStatusResponse seen, Path work) {
-        var steps = new Steps();
         this.source = source.acceptingStandby();
         this.target = target;
         this.epoch =
                 new Epoch(
                         target,
                         Epoch.claim(source, seen.getState().getPrimaryClusterId(), seen),
-                        steps);
-        this.feed = new Feed(this.source, Epoch.PERIOD_MILLIS, work, steps);
+                        Epoch.Observer.IMPATIENT);
+        this.feed = new Feed(this.source, Epoch.PERIOD_MILLIS, work, new Steps());
     }
 
     /** Opens the feed where the standby is. */
@@ -71,7 +70,7 @@ public final class LastChanges implements AutoCloseable {
         source.close();
     }
 
-    private final class Steps implements Feed.Receiver, Epoch.Observer {
+    private final class Steps implements Feed.Receiver {
         @Override
         public void events(Changes step, Position position) {
             epoch.send(step);
@@ -89,14 +88,6 @@ public final class LastChanges implements AutoCloseable {
         public void snapshotFailed(RuntimeException failure) {
             throw new ExplainedFailure(
                     "no snapshot with the users: " + AgentLog.reason(failure), failure);
-        }
-
-        @Override
-        public void confirmed(StandbyStatusResponse status) {}
-
-        @Override
-        public void failed(ExplainedFailure failure) {
-            throw failure;
         }
     }
 }

@@ -48,14 +48,21 @@ final class EndpointHealthCommand {
                     },
                     EndpointHealthCommand::json);
 
-    record Health(String endpoint, String took, String error) {
+    /**
+     * @param mode empty for a primary
+     */
+    record Health(String endpoint, String took, String error, String mode) {
+        Health(String endpoint, String took, String error) {
+            this(endpoint, took, error, "");
+        }
+
         boolean isGood() {
             return error.isEmpty();
         }
 
         String goodLine() {
-            return "%s is healthy: successfully committed proposal: took = %s\n"
-                    .formatted(endpoint, took);
+            return "%s is healthy%s: successfully committed proposal: took = %s\n"
+                    .formatted(endpoint, mode.isEmpty() ? "" : " (" + mode + ")", took);
         }
     }
 
@@ -162,6 +169,9 @@ final class EndpointHealthCommand {
         fields.put("took", health.took());
         if (!health.isGood()) {
             fields.put("error", health.error());
+        }
+        if (!health.mode().isEmpty()) {
+            fields.put("mode", health.mode());
         }
         return fields;
     }

@@ -4,12 +4,16 @@ import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.SnapshotProgress;
+import io.metastore.api.admin.StandbyStatusRequest;
+import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
+import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc.MaintenanceBlockingStub;
+import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
@@ -26,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -56,8 +61,10 @@ public final class EndpointTool {
 
     /**
      * @param own empty if the member does not tell it
+     * @param mode empty for a primary
      */
-    private record Status(Report<StatusResponse> report, Optional<VersionResponse> own) {
+    private record Status(
+            Report<StatusResponse> report, Optional<VersionResponse> own, String mode) {
         List<SnapshotProgress> snapshots() {
             return own.map(VersionResponse::getSnapshotsList).orElse(List.of());
         }
@@ -87,6 +94,7 @@ public final class EndpointTool {
                         + " version and the level of the cluster; see metastore upgrade --help.",
                 "While a member sends or receives a snapshot, a further column shows the progress.",
                 "If a member has a --leader-priority other than 1, a column shows the priorities.",
+                "If one belongs to a standby, a column shows the modes.",
                 ""
             },
             footer = {"", "Example:", "  metastore endpoint status --cluster -w table"})
@@ -100,14 +108,21 @@ public final class EndpointTool {
                 (endpoint, channel) -> {
                     var status =
                             maintenance(call, channel).status(StatusRequest.getDefaultInstance());
-                    return new Status(new Report<>(endpoint, status), version(call, channel));
+                    return new Status(
+                            new Report<>(endpoint, status),
+                            version(call, channel),
+                            mode(call, channel));
                 });
     }
 
     private static Layout<Status> statusLayout(List<String> usual, List<Status> all) {
         boolean transfers = all.stream().anyMatch(status -> !status.snapshots().isEmpty());
         boolean priorities = all.stream().anyMatch(one -> one.leaderPriority() != PRIORITY_DEFAULT);
+        boolean modes = all.stream().anyMatch(one -> !one.mode().isEmpty());
         List<String> headings = new ArrayList<>(usual);
+        if (modes) {
+            headings.add("mode");
+        }
         if (priorities) {
             headings.add("leader priority");
         }
@@ -116,7 +131,7 @@ public final class EndpointTool {
         }
         return new Layout<>(
                 headings,
-                one -> cells(one, priorities, transfers),
+                one -> cells(one, modes, priorities, transfers),
                 (one, lines) -> {},
                 EndpointTool::json);
     }
@@ -125,6 +140,7 @@ public final class EndpointTool {
             name = "health",
             description = {
                 "Checks that each member is ready, serves a linearizable read and has no alarm.",
+                "A member of a standby is healthy however far that is behind; see metastore standby status.",
                 "The exit code is 1 if any member is unhealthy.%n"
             },
             footer = {"", "Example:", "  metastore endpoint health --cluster"})
@@ -209,13 +225,40 @@ public final class EndpointTool {
         if (!troubles.isEmpty()) {
             return new Health(endpoint, "", troubles);
         }
+        String mode = mode(call, channel);
         long start = call.context().nanoTime().getAsLong();
-        EndpointHealthCommand.probe(call.limited(KVGrpc.newBlockingStub(channel)));
+        if (mode.isEmpty()) {
+            EndpointHealthCommand.probe(call.limited(KVGrpc.newBlockingStub(channel)));
+        } else {
+            // It reads no keys linearizably, but this needs its majority just as well.
+            var unused =
+                    call.limited(ClusterGrpc.newBlockingStub(channel))
+                            .memberList(
+                                    MemberListRequest.newBuilder().setLinearizable(true).build());
+        }
         long nanos = call.context().nanoTime().getAsLong() - start;
         var alarms = new LinkedHashSet<>(EndpointHealthCommand.alarms(maintenance(call, channel)));
         return alarms.isEmpty()
-                ? new Health(endpoint, "%.3fms".formatted(nanos / NANOS_PER_MILLI), "")
+                ? new Health(endpoint, "%.3fms".formatted(nanos / NANOS_PER_MILLI), "", mode)
                 : new Health(endpoint, "", "Active Alarm(s): " + String.join(", ", alarms));
+    }
+
+    /** Empty for a primary, and for a member that does not tell. */
+    private static String mode(ToolCall call, Channel channel) {
+        try {
+            StandbyStatusResponse status =
+                    call.limited(AdminGrpc.newBlockingStub(channel))
+                            .standbyStatus(StandbyStatusRequest.getDefaultInstance());
+            return switch (status.getState().getMode()) {
+                case LOADING -> "standby, loading its first copy";
+                case STANDBY ->
+                        String.format(
+                                Locale.ROOT, "standby, %.1f s behind", status.getLagMillis() / 1e3);
+                default -> "";
+            };
+        } catch (StatusRuntimeException notTold) {
+            return "";
+        }
     }
 
     private static Optional<VersionResponse> version(ToolCall call, Channel channel) {
@@ -228,7 +271,8 @@ public final class EndpointTool {
         }
     }
 
-    private static List<String> cells(Status status, boolean priorities, boolean transfers) {
+    private static List<String> cells(
+            Status status, boolean modes, boolean priorities, boolean transfers) {
         StatusResponse response = status.report().response();
         List<String> cells =
                 new ArrayList<>(
@@ -239,6 +283,9 @@ public final class EndpointTool {
         cells.add(String.join("; ", response.getErrorsList()));
         cells.add(status.own().map(own -> own.getProgram().getVersion()).orElse(""));
         cells.add(status.own().map(own -> String.valueOf(own.getLevel())).orElse(""));
+        if (modes) {
+            cells.add(status.mode().isEmpty() ? "primary" : status.mode());
+        }
         if (priorities) {
             cells.add(String.valueOf(status.leaderPriority()));
         }
@@ -267,6 +314,9 @@ public final class EndpointTool {
         var fields =
                 EndpointCommands.json(new Report<>(status.report().endpoint(), shown), "Status");
         status.own().ifPresent(own -> fields.put("MetaStore", versionFields(own)));
+        if (!status.mode().isEmpty()) {
+            fields.put("Mode", status.mode());
+        }
         return fields;
     }
 

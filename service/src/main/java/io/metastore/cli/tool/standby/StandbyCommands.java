@@ -43,7 +43,8 @@ public final class StandbyCommands {
                 .addSubcommand(new Show(context))
                 .addSubcommand(new SwitchCommand(context))
                 .addSubcommand(new Promote(context))
-                .addSubcommand(new LostCommand(context));
+                .addSubcommand(new LostCommand(context))
+                .addSubcommand(new CancelCommand(context));
     }
 
     @Command(
@@ -140,6 +141,10 @@ public final class StandbyCommands {
                 if (before.getState().getMode() == Mode.PRIMARY) {
                     context.console().print(site + " is a primary already.\n");
                     return ExitCode.OK;
+                }
+                if (before.getState().getMode() == Mode.LOADING) {
+                    throw new ToolFailure(
+                            "the cluster has not finished its first copy; restore a backup instead, or empty it with metastore standby cancel");
                 }
                 if (!before.getState().getObstacle().isEmpty()) {
                     context.console()

@@ -168,7 +168,7 @@ final class SwitchCommand implements Callable<Integer> {
         StandbyState state = standby.getState();
         if (state.getMode() == Mode.LOADING || state.getYielded()) {
             throw new ToolFailure(
-                    "%s does not follow yet. Run metastore standby follow until it has caught up"
+                    "%s does not follow yet. Run metastore standby follow until it has caught up, or standby cancel to give up its first copy"
                             .formatted(sites.target()));
         }
         long sourceId = state.getPrimaryClusterId();

@@ -1,0 +1,61 @@
+package io.metastore.cli.tool.standby;
+
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.agent.Members;
+import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.cli.tool.snapshot.WorkOption;
+import io.metastore.continuous.WorkDirectory;
+import io.metastore.replication.Site;
+import io.metastore.replication.follower.FirstCopy;
+import io.metastore.replication.follower.ImportSender;
+import io.metastore.text.Reasons;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code standby cancel}. */
+@Command(
+        name = "cancel",
+        description = {
+            "Ends a first copy that is not finished. The cluster is empty then, and takes writes again.",
+            "It keeps its own users. To copy another source, just run standby follow instead.%n"
+        },
+        footer = {"", "  metastore standby cancel --endpoints new:2379"})
+final class CancelCommand implements Callable<Integer> {
+    private final ToolContext context;
+
+    @Mixin private ConnectionOptions cluster = new ConnectionOptions();
+    @Mixin private WorkOption work = new WorkOption();
+
+    CancelCommand(ToolContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        try (Site site = Members.site(cluster);
+                WorkDirectory directory = work.open()) {
+            StandbyStatusResponse seen = site.status();
+            if (seen.getState().getMode() == Mode.PRIMARY) {
+                throw new ToolFailure(site + " is a primary, and loads nothing");
+            }
+            if (seen.getRevision() > 1) {
+                throw new ToolFailure(
+                        site
+                                + " has finished its first copy. To make it a primary, use standby switch or standby promote");
+            }
+            FirstCopy.cancel(site, seen, directory.path());
+            context.console().print("%s is an empty primary.\n".formatted(site));
+            return ExitCode.OK;
+        } catch (ImportSender.Displaced e) {
+            throw new ToolFailure("a follower has taken over; stop it, and try again", e);
+        } catch (IOException e) {
+            throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
+        }
+    }
+}
