@@ -15,18 +15,20 @@ import java.util.function.DoublePredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The agents and the follower of a released program that copy one member. Closing kills them. */
+/** The agents and the follower of a program that copy one member. Closing kills them. */
 final class Copies implements AutoCloseable {
     private static final Duration COPY_MAX = Duration.ofMinutes(1);
 
     private final Launcher launcher;
     private final Member source;
+    private final Tool program;
     private final List<Process> processes = new ArrayList<>();
 
     /** For each copy, whether it has everything up to a time in seconds since 1970. */
     private final List<DoublePredicate> reached = new ArrayList<>();
 
-    Copies(Launcher launcher, Member source) {
+    Copies(Launcher launcher, Member source, Tool program) {
+        this.program = program;
         this.launcher = launcher;
         this.source = source;
     }
@@ -70,7 +72,7 @@ final class Copies implements AutoCloseable {
         List<String> command = new ArrayList<>(arguments);
         command.addAll(List.of("--work-dir=" + launcher.newDirectory(), "--command-timeout=60s"));
         processes.add(
-                Tool.RELEASE.start(
+                program.start(
                         launcher.logs().resolve("copy-" + processes.size() + ".log"), command));
     }
 

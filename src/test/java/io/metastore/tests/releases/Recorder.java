@@ -94,7 +94,7 @@ final class Recorder {
         Member standby = launcher.prepare("--storage", Recording.SAVED_ENGINE).member(0);
         standby.startRelease();
         standby.awaitReady();
-        try (Copies copies = new Copies(launcher, member)) {
+        try (Copies copies = new Copies(launcher, member, Tool.RELEASE)) {
             copies.backUp(plain.toString());
             copies.backUp(encrypted.toString(), Recording.keyFlag(launcher.newDirectory()));
             copies.follow(standby);

@@ -139,6 +139,27 @@ final class StoredDataIT {
 
     @ParameterizedTest
     @MethodSource("standbys")
+    void an_agent_continues_a_continuous_backup(Recording recording) throws IOException {
+        Path scratch = launcher.newDirectory();
+        Path location = scratch.resolve("location");
+        Zip.unpack(recording.continuous(true), location);
+        String key = Recording.keyFlag(scratch);
+        Member member = launcher.prepare("--storage", Recording.SAVED_ENGINE).member(0);
+        Zip.unpack(recording.dataDirectory(Recording.SAVED_ENGINE), member.dataDir());
+        Client root = start(member, recording);
+        long revision = root.kv().put(put("next", "v")).getHeader().getRevision();
+        try (var copies = new Copies(launcher, member, Tool.METASTORE)) {
+            copies.backUp(location.toString(), key, "--keep=36500d");
+            copies.awaitNow();
+        }
+        assertThat(Tool.METASTORE.run(List.of("backup", "list", location.toString(), key)))
+                .contains("to " + revision)
+                .doesNotContain("timeline 2", "are missing");
+        Tool.METASTORE.run(List.of("backup", "verify", location.toString(), key));
+    }
+
+    @ParameterizedTest
+    @MethodSource("standbys")
     void a_killed_standby_is_still_one_and_can_take_over(Recording recording) throws IOException {
         List<String> recorded = recorded(recording, Recording.SAVED_ENGINE);
         Member member = launcher.prepare("--storage", Recording.SAVED_ENGINE).member(0);

@@ -56,6 +56,8 @@ final class ContinuousBackupIT {
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());
     private static final int KILLS = Boolean.getBoolean("tests.full") ? 10 : 1;
     private static final int RESTORES = 100;
+    private static final int DELETED_KEYS = 100_000;
+    private static final int TXN_OPS_MAX = 125;
     private static final int TTL_SECONDS = 3600;
 
     private final Launcher launcher;
@@ -168,6 +170,28 @@ final class ContinuousBackupIT {
                         "revisions 4 to 4\n",
                         "timeline 2: ",
                         "revisions 5 to 5\n");
+    }
+
+    /** For fragments, etcd would need minutes. */
+    @Test
+    void a_large_deletion_does_not_stall_the_agent() {
+        Cluster cluster = launcher.start();
+        Client client = cluster.client();
+        for (int first = 0; first < DELETED_KEYS; first += TXN_OPS_MAX) {
+            var txn = TxnRequest.newBuilder();
+            for (int i = first; i < first + TXN_OPS_MAX; i++) {
+                txn.addSuccess(op(put("/registry/events/some-namespace/%07d".formatted(i), "")));
+            }
+            client.kv().txn(txn.build());
+        }
+        try (var agent = new Agent(scratch, Map.of(), cluster, location + "3")) {
+            agent.awaitBase();
+            assertThat(client.kv().deleteRange(deletePrefix("/registry/")).getDeleted())
+                    .isEqualTo(DELETED_KEYS);
+            agent.await("restorable_revision", (double) client.revision());
+            assertThat(agent.log()).doesNotContain("stalled");
+        }
+        assertThat(Tool.succeed(scratch, "export", "--backup", location + "3").out()).isEmpty();
     }
 
     private Agent agent(Cluster cluster) {
