@@ -39,11 +39,11 @@ def run(name: str, rows: list[Row], etcd: Path, work: Callable[[Setup, Report], 
     sys.exit(1 if report.failures else 0)
 
 
-def until(what: str, condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + PATIENCE_SECONDS
+def until(what: str, condition: Callable[[], object], seconds: float = PATIENCE_SECONDS) -> None:
+    deadline = time.monotonic() + seconds
     while not condition():
         if time.monotonic() > deadline:
-            raise Failure(f"waited {PATIENCE_SECONDS} s in vain until {what}")
+            raise Failure(f"waited {seconds} s in vain until {what}")
         time.sleep(0.05)
 
 
@@ -95,11 +95,14 @@ class Sites:
         finally:
             self.follower.kill()
 
+    def start_follower(self) -> None:
+        self.follower.start([*self.command("follow"), "--listen-metrics-url", f"http://{self.follower.client}"],
+                            self.target.environment)
+
     def follow(self) -> None:
         """Starts the follower, and waits until the standby has what the source has now."""
         wanted = self.revision(self.source)
-        self.follower.start([*self.command("follow"), "--listen-metrics-url", f"http://{self.follower.client}"],
-                            self.target.environment)
+        self.start_follower()
 
         def reached() -> bool:
             self.follower.pid()
