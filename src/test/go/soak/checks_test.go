@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"go.etcd.io/etcd/api/v3/mvccpb"
 )
@@ -82,5 +83,17 @@ func TestOnlyLastingGrowthFails(t *testing.T) {
 		if keepsGrowing(c.samples, 0) != c.fails {
 			t.Errorf("%s: expected to fail: %v", name, c.fails)
 		}
+	}
+}
+
+func TestAWatcherThatLacksTooMuchMustNotStandStill(t *testing.T) {
+	w := &watcher{acknowledged: new(ledger), revision: new(atomic.Int64)}
+	w.acknowledged.count.Store(3)
+	w.seen.count.Store(1)
+	if err := w.keepUp(t.Context(), 2, time.Millisecond); err != nil {
+		t.Error(err)
+	}
+	if w.keepUp(t.Context(), 1, time.Millisecond) == nil {
+		t.Error("a watcher that gets nothing has passed")
 	}
 }

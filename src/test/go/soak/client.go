@@ -90,10 +90,24 @@ func (c *client) String() string { return fmt.Sprintf("%s (%s)", c.endpoint, c.k
 
 func (c *client) work(ctx context.Context) {
 	for number := range c.kind.writers {
-		c.run.repeat(ctx, c.String()+": transaction", 0, newWriter(c, number).step)
+		c.run.repeat(ctx, c.String()+": transaction", 0, c.paced(ctx, newWriter(c, number).step))
 	}
 	c.run.repeat(ctx, c.String()+": list", listGap, c.list)
-	c.run.repeat(ctx, c.String()+": lease", leaseGap, c.lease)
+	c.run.repeat(ctx, c.String()+": lease", leaseGap, c.paced(ctx, c.lease))
+}
+
+// paced lets a step that writes wait for the watchers. Its time counts from then on.
+func (c *client) paced(ctx context.Context, write step) step {
+	return func(_ context.Context, r *rand.Rand) error {
+		for _, watcher := range c.watchers {
+			if err := watcher.keepUp(ctx, backlogMax, patience); err != nil {
+				return err
+			}
+		}
+		limited, done := context.WithTimeout(ctx, patience)
+		defer done()
+		return write(limited, r)
+	}
 }
 
 func (c *client) txn(ctx context.Context, request *pb.TxnRequest) (*pb.TxnResponse, error) {

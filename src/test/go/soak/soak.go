@@ -144,8 +144,11 @@ func (s *soak) observe(ctx context.Context, c *client, pids []string) []*usage {
 	return all
 }
 
+// step is one piece of the load, with its checks.
+type step func(context.Context, *rand.Rand) error
+
 // repeat runs a step again and again until the time is over. A step is never cut short, so its result is known.
-func (s *soak) repeat(ctx context.Context, name string, gap time.Duration, step func(context.Context, *rand.Rand) error) {
+func (s *soak) repeat(ctx context.Context, name string, gap time.Duration, step step) {
 	r := rand.New(rand.NewPCG(s.seed, s.started.Add(1)))
 	s.workers.Go(func() {
 		for ctx.Err() == nil && time.Since(s.began) < s.duration {

@@ -104,13 +104,19 @@ func (w *watcher) apply(event *mvccpb.Event) error {
 // memory would grow whenever a connection carries fewer events than its writers cause.
 const backlogMax = 200
 
-// keepUp returns when the watcher is close enough to the acknowledged changes.
-func (w *watcher) keepUp(ctx context.Context) error {
-	for w.seen.count.Load()+backlogMax < w.acknowledged.count.Load() {
+// keepUp returns when the watcher lacks at most so many acknowledged changes. It may be slow, but must not stand still.
+func (w *watcher) keepUp(ctx context.Context, backlog uint64, silence time.Duration) error {
+	seen, advanced := w.seen.count.Load(), time.Now()
+	for seen+backlog < w.acknowledged.count.Load() {
 		select {
 		case <-ctx.Done():
-			return fmt.Errorf("%s: stuck at revision %d: %w", w.name, w.revision.Load(), ctx.Err())
+			return context.Cause(ctx)
 		case <-time.After(10 * time.Millisecond):
+		}
+		if now := w.seen.count.Load(); now > seen {
+			seen, advanced = now, time.Now()
+		} else if time.Since(advanced) > silence {
+			return fmt.Errorf("%s: no event after revision %d for %v", w.name, w.revision.Load(), silence)
 		}
 	}
 	return nil
@@ -118,12 +124,8 @@ func (w *watcher) keepUp(ctx context.Context) error {
 
 // awaitAll returns when the watcher has seen exactly the acknowledged changes. The writers must have ended.
 func (w *watcher) awaitAll(ctx context.Context) error {
-	for deadline := time.Now().Add(patience); w.seen.count.Load() < w.acknowledged.count.Load() && time.Now().Before(deadline); {
-		select {
-		case <-ctx.Done():
-			return context.Cause(ctx)
-		case <-time.After(10 * time.Millisecond):
-		}
+	if err := w.keepUp(ctx, 0, patience); err != nil {
+		return err
 	}
 	if ctx.Err() != nil {
 		return context.Cause(ctx)

@@ -26,11 +26,6 @@ func newWriter(c *client, number int) *writer {
 
 // step changes a key if it has the expected revision, and reads it otherwise, as an API server does.
 func (w *writer) step(ctx context.Context, r *rand.Rand) error {
-	for _, watcher := range w.watchers {
-		if err := watcher.keepUp(ctx); err != nil {
-			return err
-		}
-	}
 	i := r.IntN(len(w.keys))
 	key, known := w.keys[i], w.known[i]
 	switch chance := r.IntN(20); {
