@@ -4,7 +4,7 @@
 #
 #   images.sh [IMAGE.tar]     service/target/jib-image.tar by default, which deploy/images.sh makes
 #
-# Needs root, docker-compose, and podman with netavark and aardvark-dns. Uses the ports 2379, 22379 and 32379.
+# Needs root, docker-compose 2, and podman with netavark and aardvark-dns. Uses the ports 2379, 22379 and 32379.
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
