@@ -13,6 +13,7 @@ pattern=${1:-.}
 
 # Tests that cannot apply, and why. Those in etcd's directory `integration` start its server as a library.
 left_out='
+TestAuthority                               reads the debug output of the Go library for HTTP/2 in the server
 TestGrpcProxyTLSVersions                    starts the proxy of etcd, which works with MetaStore as a server
 TestTLSClusterOf5UsingV3Discovery_1endpoint  MetaStore has no discovery service
 TestTLSClusterOf5UsingV3Discovery_3endpoints the same
