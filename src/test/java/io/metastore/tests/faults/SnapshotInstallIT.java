@@ -34,6 +34,7 @@ final class SnapshotInstallIT {
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());
     private static final int WRITERS = 4;
     private static final int SNAPSHOT_ENTRIES = 50;
+    private static final int RETURN_ENTRIES = 15;
     private static final int TXNS_BEFORE = 30;
 
     /** The log ends halfway between the last due snapshot and the next one. */
@@ -82,6 +83,24 @@ final class SnapshotInstallIT {
         return cluster;
     }
 
+    /**
+     * A snapshot that came late moves the next one, which the few entries of a member's return may
+     * then cause. It would replace the one that a test has prepared.
+     */
+    private static void keepNextSnapshotsAway(Cluster cluster) {
+        Client client = cluster.client();
+        Await.until(
+                "no snapshot is nearly due",
+                INSTALL_MAX,
+                () -> {
+                    assertThat(client.isWritten(PROGRESS_MAX, "step", "")).isTrue();
+                    long recent = client.status().getRaftIndex() - SNAPSHOT_ENTRIES + RETURN_ENTRIES;
+                    return cluster.living().stream()
+                            .map(SnapshotFolder::new)
+                            .allMatch(one -> one.newestIndex() > recent && one.count() == 1);
+                });
+    }
+
     @Test
     void a_member_killed_half_way_through_a_snapshot_continues_and_ends_up_equal() {
         Cluster cluster = withMemberAway(2);
@@ -125,6 +144,7 @@ final class SnapshotInstallIT {
     void a_damaged_snapshot_is_refused_by_name() {
         Cluster cluster = withMemberAway(1);
         Member away = cluster.member(1);
+        keepNextSnapshotsAway(cluster);
         List<Path> damaged =
                 cluster.living().stream().map(m -> new SnapshotFolder(m).flipInLargest()).toList();
         away.start();
