@@ -186,14 +186,16 @@ final class ObjectStoreTest {
         if (tls) {
             trust(useTls());
         }
+        set("aws.profile", "keys");
         aws.next.add(unread -> {});
 
         try (ObjectStore store = ObjectStore.open(settings(), Duration.ofSeconds(1))) {
             assertThat(store.create(OBJECT, new byte[LARGE_BYTES])).isTrue();
         }
 
-        assertThat(aws.next).isEmpty();
-        assertThat(aws.partDigests).isNotEmpty();
+        assertThat(aws.headers)
+                .hasSizeGreaterThan(1)
+                .allMatch(headers -> headers.containsKey("If-None-Match"));
     }
 
     @Test
