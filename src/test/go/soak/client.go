@@ -27,6 +27,10 @@ type kind struct {
 	closesLate bool
 }
 
+// backlogMax is how many events a watcher may be behind. The members keep their history for the slowest one, which may get
+// two events in a second, so with a large limit their memory would follow the speed of the machine.
+func (k kind) backlogMax() uint64 { return uint64(20 + 2*k.writers) }
+
 // Each member gets one connection of each kind.
 var kinds = []kind{
 	{name: "adaptive windows", writers: 8, keysPerWriter: 20, watches: 1, valueBytesMax: 1 << 20},
@@ -100,7 +104,7 @@ func (c *client) work(ctx context.Context) {
 func (c *client) paced(ctx context.Context, write step) step {
 	return func(_ context.Context, r *rand.Rand) error {
 		for _, watcher := range c.watchers {
-			if err := watcher.keepUp(ctx, backlogMax, patience); err != nil {
+			if err := watcher.keepUp(ctx, c.kind.backlogMax(), patience); err != nil {
 				return err
 			}
 		}

@@ -100,10 +100,6 @@ func (w *watcher) apply(event *mvccpb.Event) error {
 	return nil
 }
 
-// backlogMax is how many events a watcher may be behind. The members keep their history for it, so without a limit their
-// memory would grow whenever a connection carries fewer events than its writers cause.
-const backlogMax = 200
-
 // keepUp returns when the watcher lacks at most so many acknowledged changes. It may be slow, but must not stand still.
 func (w *watcher) keepUp(ctx context.Context, backlog uint64, silence time.Duration) error {
 	seen, advanced := w.seen.count.Load(), time.Now()
