@@ -1,5 +1,6 @@
 package io.metastore.cli.tool;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +17,8 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 public final class EnvironmentDefaults implements IDefaultValueProvider {
     private static final String PREFIX = "ETCDCTL_";
+    private static final String PASSWORD = "METASTORE_FROM_PASSWORD";
+    private static final String PASSWORD_FILE = PASSWORD + "_FILE";
 
     private static final Set<String> OF_ETCDCTL =
             Set.of(
@@ -38,7 +41,9 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
                     "--from-user",
                     List.of("METASTORE_FROM_USER"),
                     "--from-password",
-                    List.of("METASTORE_FROM_PASSWORD"),
+                    List.of(PASSWORD),
+                    "--from-password-file",
+                    List.of(PASSWORD_FILE),
                     "--s3-endpoint",
                     List.of("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"),
                     "--s3-region",
@@ -47,7 +52,11 @@ public final class EnvironmentDefaults implements IDefaultValueProvider {
     private final Map<String, String> environment;
 
     public EnvironmentDefaults(Map<String, String> environment) {
-        this.environment = Map.copyOf(environment);
+        this.environment = new HashMap<>(environment);
+        // The operator sets both, because older programs know only the password.
+        if (!environment.getOrDefault(PASSWORD_FILE, "").isEmpty()) {
+            this.environment.remove(PASSWORD);
+        }
     }
 
     @Override

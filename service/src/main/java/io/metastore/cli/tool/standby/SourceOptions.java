@@ -57,7 +57,8 @@ final class SourceOptions {
     @Option(
             names = "--from-password-file",
             paramLabel = "<file>",
-            description = "Like --password-file, for the source.")
+            description =
+                    "Like --password-file, for the source. Also METASTORE_FROM_PASSWORD_FILE.")
     private String passwordFile = "";
 
     @Option(
