@@ -5,7 +5,7 @@
 #
 #   metastore-VERSION.tar.gz              runs with any Java, 17 or newer
 #   metastore-VERSION-linux-ARCH.tar.gz   has its own Java and needs nothing
-#   metastore_VERSION_ARCH.deb            the same for Debian and Ubuntu, with a service for systemd
+#   metastore_VERSION_ARCH.deb            the same for Debian and Ubuntu, with services for systemd
 #   SHA256SUMS                            their checksums
 #
 #   --java HOME          JDK that the last two get their Java from, 25 or newer; by default
@@ -118,9 +118,10 @@ pack_debian() {
     rm "$tree/usr/lib/metastore/README.md"
     ln -s ../lib/metastore/metastore "$tree/usr/bin/metastore"
     install -m 644 "$from/metastore.yaml" "$tree/etc/metastore"
-    install -m 644 "$from/metastore.service" "$tree/usr/lib/systemd/system"
+    install -m 600 "$from"/*.env "$tree/etc/metastore"
+    install -m 644 "$from"/*.service "$tree/usr/lib/systemd/system"
     install -m 755 "$from/postinst" "$from/prerm" "$from/postrm" "$tree/DEBIAN"
-    echo /etc/metastore/metastore.yaml >"$tree/DEBIAN/conffiles"
+    printf '/etc/metastore/%s\n' metastore.yaml backup.env standby.env >"$tree/DEBIAN/conffiles"
     # A tilde sorts a snapshot before its release.
     sed -e "s/@VERSION@/${version/-/\~}/" -e "s/@ARCHITECTURE@/$architecture/" \
         -e "s/@SIZE@/$(du -sk --apparent-size "$tree" | cut -f1)/" "$from/control" >"$tree/DEBIAN/control"

@@ -49,9 +49,91 @@ stop_member() {
     wait "$member" || fail "the member ended with $?: $(tail -n 20 /tmp/member.log)"
 }
 
+setting() {
+    sed -n "s/^$2=//p" "/usr/lib/systemd/system/metastore-$1.service"
+}
+
+# Starts metastore-backup or metastore-standby like systemd: with the same command, variables, user and directories.
+start_service() {
+    local state
+    state=$(setting "$1" StateDirectory)
+    install -d -o metastore -g metastore -m 700 "/var/cache/$(setting "$1" CacheDirectory)" ${state:+"/var/lib/$state"}
+    env -i PATH="$PATH" AWS_EC2_METADATA_DISABLED=true sh -ac ". $(setting "$1" EnvironmentFile)
+        exec setpriv --reuid metastore --regid metastore --clear-groups --no-new-privs --bounding-set=-all \
+        $(setting "$1" ExecStart)" </dev/null >/tmp/service.log 2>&1 &
+    service=$!
+}
+
+# Waits for a command to succeed while that service runs.
+await() {
+    local end=$((SECONDS + 300))
+    until "$@" >/dev/null 2>&1; do
+        { kill -0 "$service" 2>/dev/null && ((SECONDS < end)); } || fail "\"$*\" fails: $(tail -n 20 /tmp/service.log)"
+        sleep 0.2
+    done
+}
+
+# expect_end SERVICE STATUS SETTING: it ends with the status, and that setting of its unit keeps systemd from restarting it.
+expect_end() {
+    local status=0
+    wait "$service" || status=$?
+    ((status == $2)) || fail "metastore-$1 ended with $status, not $2: $(tail -n 20 /tmp/service.log)"
+    [[ " $(setting "$1" "$3") " == *" $2 "* ]] || fail "systemd would restart metastore-$1 after the status $2"
+}
+
+try_agent() {
+    local location=/var/lib/metastore-backup/main
+    start_service backup
+    expect_end backup 2 RestartPreventExitStatus
+
+    printf '%s\n' "LOCATION=$location" 'OPTIONS="--interval=1s --keep=1d"' >>/etc/metastore/backup.env
+    start_service backup
+    await grep -q 'can restore' /tmp/service.log
+    kill "$service"
+    expect_end backup 143 SuccessExitStatus
+    [[ $(metastore export --backup "$location" greeting) == *hello* ]] || fail "the backup lacks the key"
+}
+
+try_follower() {
+    local url=http://127.0.0.1:3379 standby revision
+    start_service standby
+    expect_end standby 2 RestartPreventExitStatus
+
+    metastore server --data-dir /tmp/standby.data --listen-client-urls $url --advertise-client-urls $url \
+        --listen-peer-urls http://127.0.0.1:3380 --initial-advertise-peer-urls http://127.0.0.1:3380 \
+        --initial-cluster default=http://127.0.0.1:3380 >/tmp/standby.log 2>&1 &
+    standby=$! service=$!
+    await grep -q 'ready to serve client requests' /tmp/standby.log
+    printf '%s\n' FROM=http://127.0.0.1:2379 "ETCDCTL_ENDPOINTS=$url" >>/etc/metastore/standby.env
+    start_service standby
+    await sh -c "metastore get greeting --consistency=s --endpoints $url | grep hello"
+    kill "$service"
+    expect_end standby 143 SuccessExitStatus
+
+    # The primary compacts revisions that the standby lacks.
+    for _ in 1 2 3; do
+        revision=$(metastore put missed yes -w json | sed 's/.*"revision":\([0-9]*\).*/\1/')
+    done
+    metastore compaction "$revision" >/dev/null
+    start_service standby
+    expect_end standby 3 RestartPreventExitStatus
+    kill "$standby"
+    wait "$standby"
+}
+
+# It only warns about settings that it does not know.
+check_units() {
+    local found
+    command -v systemd-analyze >/dev/null || return 0
+    found=$(systemd-analyze verify --man=no /usr/lib/systemd/system/metastore*.service 2>&1) || fail "$found"
+    [[ $found != *metastore* ]] || fail "$found"
+}
+
 try_package() {
     local settings=/etc/metastore/metastore.yaml
     install_package
+    check_units
+    [[ $(stat -c %a /etc/metastore/*.env) == $'600\n600' ]] || fail "others can read the passwords of the services"
     echo 'auto-compaction-retention: 2h' >>"$settings"
     start_member
     metastore put greeting hello >/dev/null
@@ -60,11 +142,14 @@ try_package() {
         kill -0 "$member" 2>/dev/null || fail "the reload ended the member"
         sleep 0.1
     done
+    try_agent
+    try_follower
     stop_member
 
     # An upgrade runs the same scripts as an installation over the same version.
     install_package
     grep -q 'retention: 2h' "$settings" || fail "the upgrade has replaced the settings"
+    grep -q '^LOCATION=/' /etc/metastore/backup.env || fail "the upgrade has replaced the settings of the agent"
     start_member
     [[ $(metastore get greeting --print-value-only) == hello ]] || fail "the key is gone after the upgrade"
     stop_member
@@ -74,6 +159,8 @@ try_package() {
     [[ ! -e /usr/lib/metastore ]] || fail "removing the package has left the program"
     dpkg --purge metastore >/dev/null
     [[ ! -e /etc/metastore && ! -e /var/lib/metastore ]] || fail "purging the package has left settings or data"
+    [[ ! -e /var/cache/metastore-backup ]] || fail "purging the package has left temporary files"
+    [[ -f /var/lib/metastore-backup/main/format ]] || fail "purging the package has removed a backup"
 }
 
 case ${1:-} in
