@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import {stat} from 'node:fs/promises';
-import {openConsole, test} from './harness.js';
-import {until} from './members.js';
+import {answer, checkAccessibility, envelope, openConsole, test} from './harness.js';
+import {startCommand, until} from './members.js';
 import {threeMembers} from './three-members.js';
 
 test('the history is compacted at the revision that was confirmed', async t => {
@@ -77,4 +77,41 @@ test('the timeline has the alarms and compactions of the cluster, and the backup
     await page.getByRole('list', {name: 'Timeline'}).getByText(text).waitFor();
   }
   await page.getByText('The alarm NOSPACE was raised.').first().waitFor();
+});
+
+// Its base would be another backup in the timeline above.
+test('a continuous backup shows its times, also if its agent reports to another member', async t => {
+  const {leader, follower} = await threeMembers();
+  const {page, open} = await openConsole(t, {url: leader});
+  await open('overview');
+  await page.getByText('No continuous backup reports to this cluster.').waitFor();
+  await page.getByRole('link', {name: 'How to start one'}).click();
+  await page.getByText('spec.backup.continuous').waitFor();
+
+  const started = Date.now();
+  const agent = await startCommand([`--endpoints=${follower}`, 'backup', 'run', 'vault', '--interval=1s']);
+  t.after(agent.stop);
+  const section = page.locator('.continuous');
+  await section.getByText('Ready', {exact: true}).waitFor();
+  await section.locator('time').nth(1).waitFor();
+  await section.getByText(/vault$/).waitFor();
+  for (const time of await section.locator('time').all()) {
+    const at = Date.parse(await time.getAttribute('datetime'));
+    assert.ok(at >= started - 1000 && at <= Date.now());
+  }
+  await checkAccessibility(page);
+});
+
+test('a damaged backup, a silent agent and a member without reports are named', async t => {
+  const {page, open} = await openConsole(t);
+  const report = {oldest: '2026-01-01T00:00:00Z', gaps: 0, ready: false, readiness: 'ok', ageSeconds: 3, stale: false};
+  await answer(page, /recent\/backups/, 200, envelope({missing: ['m3'], items: [
+    {...report, location: '/a\u202e', readiness: 'damaged: <b>7</b> is missing'},
+    {...report, location: 's3://b', newest: '2026-01-08T00:00:00Z', gaps: 2, ageSeconds: 7200, stale: true},
+  ]}));
+  await open('overview');
+  for (const text of ['/a\\u{202e}', 'Not ready damaged: <b>7</b> is missing', 'Not known', 'has not reported for 2 hr',
+    '2 spans cannot be restored', 'older program: m3']) {
+    await page.locator('.continuous').getByText(text).waitFor();
+  }
 });

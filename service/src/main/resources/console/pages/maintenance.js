@@ -2,6 +2,8 @@ import {html} from '../lib.js';
 import {readStatus} from '../api/health.js';
 import {useSession} from '../api/session.js';
 import {t} from '../i18n/text.js';
+import {AsCommand} from '../parts/command.js';
+import {ContinuousBackup} from '../parts/continuous-backup.js';
 import {Heading} from '../parts/controls.js';
 import {useRefresh} from '../parts/refresh.js';
 import {State, useResource} from '../parts/state.js';
@@ -25,6 +27,10 @@ export default function Page() {
         <${Alarms} status=${status} mayChange=${mayRepair} reload=${state.reload} />
         <${Space} status=${status} mayChange=${mayRepair} reload=${state.reload} />
         <${History} status=${status} mayChange=${mayChange} reload=${state.reload} />
-        <${Backup} mayRead=${session.all} />`}
+        <${Backup} mayRead=${session.all} />
+        ${session.all && html`<${ContinuousBackup}>
+          <p class="quiet">${t('continuous.start')}</p>
+          <div class="row"><${AsCommand} commands=${{metastore: ['backup', 'run', 's3://BUCKET/PREFIX']}} /></div>
+        <//>`}`}
     <//>`;
 }

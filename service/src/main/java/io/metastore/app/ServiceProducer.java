@@ -13,6 +13,7 @@ import io.metastore.node.kv.RepeatableWrites;
 import io.metastore.node.lease.LeaseService;
 import io.metastore.node.lock.ElectionService;
 import io.metastore.node.lock.LockService;
+import io.metastore.node.maintenance.BackupReports;
 import io.metastore.node.maintenance.CompactionService;
 import io.metastore.node.maintenance.Maintenance;
 import io.metastore.node.maintenance.MaintenanceService;
@@ -65,6 +66,12 @@ final class ServiceProducer {
     @Singleton
     BrowseService browsing(Node node) {
         return node.services().browsing();
+    }
+
+    @Produces
+    @Singleton
+    BackupReports backupReports(Node node) {
+        return node.services().backupReports();
     }
 
     @Produces

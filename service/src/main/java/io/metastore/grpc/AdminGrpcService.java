@@ -1,11 +1,13 @@
 package io.metastore.grpc;
 
 import io.grpc.Status;
+import io.metastore.api.admin.BackupReport;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.FinishUpgradeResponse;
 import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.MutinyAdminGrpc;
+import io.metastore.api.admin.ReportBackupResponse;
 import io.metastore.api.admin.RevisionAtRequest;
 import io.metastore.api.admin.RevisionAtResponse;
 import io.metastore.api.admin.RevisionTimesRequest;
@@ -25,6 +27,7 @@ import io.metastore.api.admin.VersionResponse;
 import io.metastore.input.InvalidInputException;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
+import io.metastore.node.maintenance.BackupReports;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.standby.StandbyRejectedException;
 import io.metastore.node.standby.StandbyService;
@@ -47,6 +50,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final TopService top;
     private final SpaceService space;
     private final StandbyService standby;
+    private final BackupReports backups;
 
     AdminGrpcService(
             Calls calls,
@@ -55,7 +59,8 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
             BrowseService browse,
             TopService top,
             SpaceService space,
-            StandbyService standby) {
+            StandbyService standby,
+            BackupReports backups) {
         this.calls = calls;
         this.upgrades = upgrades;
         this.times = times;
@@ -63,6 +68,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
         this.top = top;
         this.space = space;
         this.standby = standby;
+        this.backups = backups;
     }
 
     @Override
@@ -130,6 +136,11 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
                 (part, caller) ->
                         standby.importChanges(part, caller)
                                 .exceptionallyCompose(AdminGrpcService::withStatus));
+    }
+
+    @Override
+    public Uni<ReportBackupResponse> reportBackup(BackupReport request) {
+        return calls.unary(request, backups::report);
     }
 
     /** Gives the rejection of a request's arguments its status. */

@@ -278,7 +278,7 @@ public final class Node implements AutoCloseable {
                 maintenance.hashes(),
                 new RemoteRequests(maintenance.defragmentation(), membership.transfer()),
                 repair(),
-                services.top());
+                services);
     }
 
     /** What this member says about itself to the others. */

@@ -22,6 +22,7 @@ import io.metastore.node.lock.ElectionService;
 import io.metastore.node.lock.LockEnvironment;
 import io.metastore.node.lock.LockPages;
 import io.metastore.node.lock.LockService;
+import io.metastore.node.maintenance.BackupReports;
 import io.metastore.node.maintenance.CompactionService;
 import io.metastore.node.maintenance.MaintenanceEvents;
 import io.metastore.node.maintenance.MaintenanceService;
@@ -59,6 +60,7 @@ public final class NodeServices {
     private final ClusterService cluster;
     private final MaintenanceService maintenance;
     private final RecentActivity recent;
+    private final BackupReports backupReports;
     private final RemoteMembers remoteMembers;
     private final UpgradeService upgrades;
     private final StandbyService standby;
@@ -99,6 +101,7 @@ public final class NodeServices {
                         node.health(),
                         log.headers());
         recent = recent(node);
+        backupReports = backupReports(node);
         remoteMembers =
                 new RemoteMembers(
                         log.leadership(),
@@ -156,6 +159,11 @@ public final class NodeServices {
                 peers,
                 () -> node.leadership().leader().memberId(),
                 new TopService.Timers(node.environment.timer(), node.environment.watchdog()));
+    }
+
+    private static BackupReports backupReports(Node node) {
+        var peers = new PeerRequestSender(node.consensus);
+        return new BackupReports(node.cluster(), peers, node.environment.nanoTime());
     }
 
     private static KvService kv(Node node) {
@@ -233,6 +241,11 @@ public final class NodeServices {
     /** Who causes the load of the cluster. */
     public TopService top() {
         return top;
+    }
+
+    /** What continuous backups can restore. */
+    public BackupReports backupReports() {
+        return backupReports;
     }
 
     /** Which prefixes take the most space. */

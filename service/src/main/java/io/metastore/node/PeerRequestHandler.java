@@ -8,7 +8,6 @@ import io.metastore.node.membership.MembershipController;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.remote.RemoteRequests;
 import io.metastore.node.replication.LeaderLog;
-import io.metastore.node.top.TopService;
 import io.metastore.peer.PeerRequest;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.peer.RequestOutcome;
@@ -28,7 +27,7 @@ final class PeerRequestHandler implements PeerHandler {
     private final HashService hashes;
     private final RemoteRequests remote;
     private final AutoRepair repair;
-    private final TopService top;
+    private final NodeServices services;
 
     /**
      * @param progress returns what this member says about itself
@@ -40,14 +39,14 @@ final class PeerRequestHandler implements PeerHandler {
             HashService hashes,
             RemoteRequests remote,
             AutoRepair repair,
-            TopService top) {
+            NodeServices services) {
         this.progress = progress;
         this.log = log;
         this.membership = membership;
         this.hashes = hashes;
         this.remote = remote;
         this.repair = repair;
-        this.top = top;
+        this.services = services;
     }
 
     @Override
@@ -86,7 +85,8 @@ final class PeerRequestHandler implements PeerHandler {
                 yield CompletableFuture.completedStage(RequestOutcome.getDefaultInstance());
             }
             case REPAIR -> repair.answer(request.getRepair());
-            case TOP -> top.measure(request.getTop());
+            case TOP -> services.top().measure(request.getTop());
+            case BACKUPS -> CompletableFuture.completedStage(services.backupReports().own());
             case REQUEST_NOT_SET -> unknown();
         };
     }

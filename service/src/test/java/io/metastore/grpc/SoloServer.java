@@ -86,7 +86,8 @@ public final class SoloServer implements AutoCloseable {
                         parts.browsing(),
                         parts.top(),
                         parts.space(),
-                        parts.standby()),
+                        parts.standby(),
+                        parts.backupReports()),
                 new SettingsGrpcService(calls, FlagSettings.service()),
                 new AuthGrpcService(
                         calls, node.authentication().service(), node.authentication().signIn()),

@@ -1,6 +1,7 @@
 package io.metastore.node.access;
 
 import com.google.protobuf.Message;
+import io.metastore.api.admin.BackupReport;
 import io.metastore.api.admin.CheckOverridesRequest;
 import io.metastore.api.admin.LogLevelRequest;
 import io.metastore.api.admin.ReloadSettingsRequest;
@@ -48,6 +49,7 @@ public enum RequestKind {
                     Map.entry(StandbyStatusRequest.class, STATUS),
                     Map.entry(UpgradeStatusRequest.class, STATUS),
                     Map.entry(TopRequest.class, STATUS),
+                    Map.entry(BackupReport.class, STATUS),
                     Map.entry(AuthenticateRequest.class, STATUS),
                     // They concern only this process, and help most when the cluster is in trouble.
                     Map.entry(ReloadSettingsRequest.class, STATUS),

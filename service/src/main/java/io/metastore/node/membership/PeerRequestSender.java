@@ -4,6 +4,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import io.metastore.api.admin.TopRequest;
 import io.metastore.api.admin.TopResponse;
+import io.metastore.peer.BackupsRequest;
+import io.metastore.peer.BackupsResponse;
 import io.metastore.peer.DefragmentationRequest;
 import io.metastore.peer.HistoryHashRequest;
 import io.metastore.peer.HistoryHashResponse;
@@ -54,6 +56,15 @@ public final class PeerRequestSender {
                 memberId,
                 PeerRequest.newBuilder().setTimeline(TimelineRequest.getDefaultInstance()),
                 TimelineResponse.parser(),
+                RESPONSE_MILLIS_MAX);
+    }
+
+    /** Asks what the agents of continuous backups have told a member. */
+    public CompletionStage<BackupsResponse> backups(long memberId) {
+        return send(
+                memberId,
+                PeerRequest.newBuilder().setBackups(BackupsRequest.getDefaultInstance()),
+                BackupsResponse.parser(),
                 RESPONSE_MILLIS_MAX);
     }
 

@@ -4,10 +4,13 @@ import static io.metastore.rest.resource.Resources.uni;
 import static org.eclipse.microprofile.openapi.annotations.enums.ParameterIn.QUERY;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.metastore.api.admin.BackupReport;
 import io.metastore.input.Ids;
 import io.metastore.node.Node;
+import io.metastore.node.maintenance.BackupReports;
 import io.metastore.node.maintenance.RecentActivity;
 import io.metastore.node.membership.SeenEvent;
+import io.metastore.peer.ReceivedReport;
 import io.metastore.rest.exchange.Call;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.GET;
@@ -25,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /** What the members remember of the recent past. It responds without a leader, too. Event loop. */
 @Path("/recent")
 public final class RecentResource {
+    /** RFC 3339 has no later times. */
+    private static final long YEAR_10000 = 253_402_300_800L;
+
     public record ClusterEvent(
             String time,
             @Schema(description = "Such as leader, member-down or backup. More may be added.")
@@ -63,6 +69,25 @@ public final class RecentResource {
             long connections,
             long dataBytes) {}
 
+    @Schema(description = "What the agent of a continuous backup has last reported.")
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record ContinuousBackup(
+            String location,
+            @Schema(description = "The first second that can be restored; missing if unknown.")
+                    @Nullable String oldest,
+            @Schema(description = "The last one; missing if unknown.") @Nullable String newest,
+            @Schema(description = "How many spans between them cannot be restored.") long gaps,
+            @Schema(description = "Whether its /readyz passed, and the report is not stale.")
+                    boolean ready,
+            @Schema(description = "The text of its /readyz.") String readiness,
+            @Schema(description = "The age of the report.") long ageSeconds,
+            @Schema(description = "Whether that is more than a minute.") boolean stale) {}
+
+    public record ContinuousBackups(
+            List<ContinuousBackup> items,
+            @Schema(description = "The members that have not told their reports.")
+                    List<String> missing) {}
+
     private final Node node;
 
     public RecentResource(Node node) {
@@ -98,6 +123,42 @@ public final class RecentResource {
     public Uni<Figures> getRecentFigures(@Context Call call) {
         long after = call.parameters().number("after", 0);
         return uni(node.services().recent().samples(after, call.caller())).map(this::figures);
+    }
+
+    @GET
+    @Path("/backups")
+    @Operation(
+            summary = "How far back and how recently continuous backups can restore the cluster.",
+            description =
+                    "From all members that respond. Each keeps the last report for up to 16"
+                            + " locations for a day. Only for the role root.")
+    public Uni<ContinuousBackups> listRecentBackups(@Context Call call) {
+        return uni(node.services().backupReports().read(call.caller()))
+                .map(
+                        all ->
+                                new ContinuousBackups(
+                                        all.reports().stream().map(RecentResource::backup).toList(),
+                                        all.missing()));
+    }
+
+    static ContinuousBackup backup(ReceivedReport received) {
+        BackupReport report = received.getReport();
+        boolean stale = received.getAgeMillis() > BackupReports.STALE.toMillis();
+        return new ContinuousBackup(
+                report.getLocation(),
+                time(report.getOldestUnixSeconds()),
+                time(report.getNewestUnixSeconds()),
+                Integer.toUnsignedLong(report.getGaps()),
+                report.getReady() && !stale,
+                report.getReadiness(),
+                received.getAgeMillis() / 1000,
+                stale);
+    }
+
+    private static @Nullable String time(long unixSeconds) {
+        return unixSeconds > 0 && unixSeconds < YEAR_10000
+                ? Instant.ofEpochSecond(unixSeconds).toString()
+                : null;
     }
 
     private static ClusterEvent event(SeenEvent event) {

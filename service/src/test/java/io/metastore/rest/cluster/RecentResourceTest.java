@@ -3,7 +3,9 @@ package io.metastore.rest.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.metastore.peer.ReceivedReport;
 import io.metastore.rest.RestFixture;
+import io.metastore.rest.cluster.RecentResource.ContinuousBackup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -33,6 +35,21 @@ final class RecentResourceTest {
                         "m1 has started");
         assertThat(events.findValuesAsText("revision")).containsExactly("3");
         assertThat(events.at("/0/seenBy/0").asText()).isEqualTo("m1");
+    }
+
+    @Test
+    void an_old_report_is_not_ready_and_impossible_times_are_unknown() {
+        var received = ReceivedReport.newBuilder().setAgeMillis(60_000);
+        received.getReportBuilder()
+                .setReady(true)
+                .setOldestUnixSeconds(1)
+                .setNewestUnixSeconds(Long.MAX_VALUE);
+        assertThat(RecentResource.backup(received.build()).ready()).isTrue();
+
+        assertThat(RecentResource.backup(received.setAgeMillis(61_000).build()))
+                .isEqualTo(
+                        new ContinuousBackup(
+                                "", "1970-01-01T00:00:01Z", null, 0, false, "", 61, true));
     }
 
     @Test

@@ -103,7 +103,8 @@ final class TopResourceTest {
         REST.json("POST", "/api/v1/users/root/roles", "{\"role\":\"root\"}");
         REST.json("PUT", "/api/v1/authentication", "{\"enabled\":true}");
         try {
-            for (String path : List.of("/api/v1/top", "/api/v1/top/space")) {
+            for (String path :
+                    List.of("/api/v1/top", "/api/v1/top/space", "/api/v1/recent/backups")) {
                 assertThat(REST.get(path).statusCode()).isEqualTo(401);
                 assertThat(REST.get(path, "Authorization", basic("alice")).statusCode())
                         .isEqualTo(403);

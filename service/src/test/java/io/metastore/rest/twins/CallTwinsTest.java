@@ -29,6 +29,7 @@ final class CallTwinsTest {
                     entry("GET /api/v1/restore", "shows what restoring would change"),
                     entry("POST /api/v1/restore", "puts keys back to an earlier revision"),
                     entry("GET /api/v1/recent/events", "tells what has happened to the cluster"),
+                    entry("GET /api/v1/recent/backups", "has the reports of backup agents"),
                     entry("GET /api/v1/recent/figures", "has the figures of the last hour"),
                     entry("GET /api/v1/locks", "lists locks and those who wait for them"),
                     entry("GET /api/v1/settings", "shows the settings in effect"),

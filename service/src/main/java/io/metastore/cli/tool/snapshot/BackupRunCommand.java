@@ -14,6 +14,7 @@ import io.metastore.replication.Site;
 import io.metastore.replication.agent.AgentSettings;
 import io.metastore.replication.agent.AgentStatus;
 import io.metastore.replication.agent.BackupAgent;
+import io.metastore.replication.agent.Reporter;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -97,10 +98,17 @@ public final class BackupRunCommand implements Callable<Integer> {
                             log.log(
                                     "backing up %s to %s"
                                             .formatted(connection.endpoints(), location));
-                            return run(
-                                    new BackupAgent(
-                                            cluster, opened, settings, status, directory.path()),
-                                    directory);
+                            try (var unusedReporter =
+                                    new Reporter(cluster, opened, location, status)) {
+                                return run(
+                                        new BackupAgent(
+                                                cluster,
+                                                opened,
+                                                settings,
+                                                status,
+                                                directory.path()),
+                                        directory);
+                            }
                         });
             }
         }

@@ -1,0 +1,136 @@
+package io.metastore.node.maintenance;
+
+import com.google.protobuf.UnknownFieldSet;
+import io.metastore.api.admin.BackupReport;
+import io.metastore.api.admin.ReportBackupResponse;
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.api.etcdserverpb.StatusRequest;
+import io.metastore.node.access.Caller;
+import io.metastore.node.membership.ClusterView;
+import io.metastore.node.membership.PeerRequestSender;
+import io.metastore.peer.BackupsResponse;
+import io.metastore.peer.ReceivedReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+
+/**
+ * What the agents of continuous backups have reported. Each member keeps what it was told, in
+ * memory, and asks the others for theirs. Needs no leader. Any thread.
+ */
+public final class BackupReports {
+    /** An agent reports every ten seconds. */
+    public static final Duration STALE = Duration.ofMinutes(1);
+
+    static final Duration KEPT = Duration.ofDays(1);
+    static final int LOCATIONS_MAX = 16;
+    static final int CHARACTERS_MAX = 1000;
+
+    /**
+     * The reports of all members as one.
+     *
+     * @param reports the latest of each location, sorted by that
+     * @param missing the members that are down or run an older program
+     */
+    public record Joined(List<ReceivedReport> reports, List<String> missing) {}
+
+    private record Kept(BackupReport report, long nanos) {}
+
+    private final ClusterView cluster;
+    private final PeerRequestSender peers;
+    private final LongSupplier nanoTime;
+
+    /** By location, the oldest first. */
+    private final Map<String, Kept> kept = new LinkedHashMap<>();
+
+    public BackupReports(ClusterView cluster, PeerRequestSender peers, LongSupplier nanoTime) {
+        this.cluster = cluster;
+        this.peers = peers;
+        this.nanoTime = nanoTime;
+    }
+
+    public CompletionStage<ReportBackupResponse> report(BackupReport report, Caller caller) {
+        return caller.administering(
+                report,
+                () -> {
+                    keep(report);
+                    return CompletableFuture.completedStage(
+                            ReportBackupResponse.getDefaultInstance());
+                });
+    }
+
+    /** Only for root, because the reports name buckets and files. */
+    public CompletionStage<Joined> read(Caller caller) {
+        return caller.administering(StatusRequest.getDefaultInstance(), () -> askAll(caller));
+    }
+
+    /** What this member tells the others. */
+    public synchronized BackupsResponse own() {
+        long now = nanoTime.getAsLong();
+        kept.values().removeIf(one -> now - one.nanos() > KEPT.toNanos());
+        var response = BackupsResponse.newBuilder();
+        for (Kept one : kept.values()) {
+            response.addReportsBuilder()
+                    .setReport(one.report())
+                    .setAgeMillis(Duration.ofNanos(now - one.nanos()).toMillis());
+        }
+        return response.build();
+    }
+
+    private synchronized void keep(BackupReport given) {
+        BackupReport report =
+                given.toBuilder()
+                        .setUnknownFields(UnknownFieldSet.getDefaultInstance())
+                        .setLocation(start(given.getLocation()))
+                        .setReadiness(start(given.getReadiness()))
+                        .build();
+        kept.remove(report.getLocation());
+        kept.put(report.getLocation(), new Kept(report, nanoTime.getAsLong()));
+        if (kept.size() > LOCATIONS_MAX) {
+            kept.remove(kept.keySet().iterator().next());
+        }
+    }
+
+    private static String start(String text) {
+        return text.length() <= CHARACTERS_MAX ? text : text.substring(0, CHARACTERS_MAX) + "…";
+    }
+
+    private CompletionStage<Joined> askAll(Caller caller) {
+        Map<Member, CompletableFuture<BackupsResponse>> asked = new LinkedHashMap<>();
+        for (Member member : cluster.members()) {
+            if (member.getID() == cluster.self()) {
+                asked.put(member, CompletableFuture.completedFuture(own()));
+            } else if (!member.getName().isEmpty()) {
+                // A member without a name has never started.
+                asked.put(member, peers.backups(member.getID()).toCompletableFuture());
+            }
+        }
+        return CompletableFuture.allOf(asked.values().toArray(CompletableFuture[]::new))
+                .handleAsync((done, failure) -> join(asked), caller.executor());
+    }
+
+    private static Joined join(Map<Member, CompletableFuture<BackupsResponse>> asked) {
+        Map<String, ReceivedReport> latest = new TreeMap<>();
+        List<String> missing = new ArrayList<>();
+        asked.forEach(
+                (member, response) -> {
+                    if (response.isCompletedExceptionally()) {
+                        missing.add(member.getName());
+                        return;
+                    }
+                    for (ReceivedReport one : response.join().getReportsList()) {
+                        latest.merge(
+                                one.getReport().getLocation(),
+                                one,
+                                (a, b) -> a.getAgeMillis() <= b.getAgeMillis() ? a : b);
+                    }
+                });
+        return new Joined(List.copyOf(latest.values()), missing.stream().sorted().toList());
+    }
+}
