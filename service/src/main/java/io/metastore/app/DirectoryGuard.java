@@ -35,6 +35,7 @@ public final class DirectoryGuard {
                         .collect(Collectors.toSet());
         var directory = new StartDirectory(member.dataDirectory(), member.walDirectory());
         directory.check(new Conversion(restoreOptions(config)), logs).forEach(LOG::warn);
+        directory.doubt().ifPresent(LOG::info);
         new DirectorySuccession(member.dataDirectory(), member.walDirectory())
                 .finish()
                 .ifPresent(line -> line.to(LOG));

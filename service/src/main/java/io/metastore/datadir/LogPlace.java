@@ -132,15 +132,18 @@ public final class LogPlace {
             return "the log of this member is in %s, not in %s. %s To change the place, move these from there first: %s."
                     .formatted(known, wal, start, MOVED);
         }
-        return "the log of this member is in %s, but %s has one too. %s To use the other one, %s"
-                .formatted(
-                        known,
-                        wal,
-                        start,
-                        known.equals(member)
-                                ? "take these out of %s: %s.".formatted(member, MOVED)
-                                : "rename %s, or delete %s if this is a copy of a data directory."
-                                        .formatted(known, file));
+        if (known.equals(member)) {
+            // Nothing says which of them has the data.
+            return ("%s has a log, and %s has one too. If this member has run with this --wal-dir"
+                            + " before, its data is there, and a start without the flag has begun"
+                            + " the first log: move these out of %s: %s. Then start with the same flags."
+                            + " Leave --wal-dir out only if the member has never used it. \"%s check"
+                            + " DIRECTORY\" shows what each log holds.")
+                    .formatted(member, wal, member, MOVED, ShellWord.program());
+        }
+        return ("the log of this member is in %s, but %s has one too. %s To use the other one,"
+                        + " rename %s, or delete %s if this is a copy of a data directory.")
+                .formatted(known, wal, start, known, file);
     }
 
     private static boolean holdsLog(Path directory) {

@@ -69,6 +69,7 @@ public final class StartDirectory {
         }
         refuseWithoutOwner();
         refuseWrongLevel();
+        refuseLogInside();
         List<String> unknown = unknown(written);
         refuseOtherData(unknown);
         return unknown.isEmpty()
@@ -76,6 +77,20 @@ public final class StartDirectory {
                 : List.of(
                         "starting without data in %s, which contains other files: %s"
                                 .formatted(data, names(unknown)));
+    }
+
+    /**
+     * What to tell before a new member begins in a directory that exists. An earlier release in
+     * memory leaves nothing there if it has {@code --wal-dir}, so this start cannot be refused.
+     */
+    public Optional<String> doubt() {
+        return wal.equals(data.resolve(MEMBER)) && Files.isDirectory(data) && !Files.exists(wal)
+                ? Optional.of(
+                        ("%s has no data, so this member begins empty. If it has run with --wal-dir"
+                                        + " before, its data is there: stop it, and start it with"
+                                        + " that flag")
+                                .formatted(data))
+                : Optional.empty();
     }
 
     /** Whether a member writes to this name in its data directory or in that of its log. */
@@ -133,6 +148,17 @@ public final class StartDirectory {
                                     data,
                                     names(below),
                                     ShellWord.quote(data.resolve(below.get(0)).toString())));
+        }
+    }
+
+    /** Earlier releases did not note their {@code --wal-dir}, which may be member/wal. */
+    private void refuseLogInside() {
+        Optional<Path> found = findMember(data.resolve(MEMBER), LEVELS_SEARCHED);
+        // A repair keeps the files of the member that it has replaced.
+        if (found.isPresent() && !found.get().getFileName().toString().startsWith("corrupt-")) {
+            throw new DataDirectoryException(
+                    "the log of this member is in %s, not in %s. Start with --wal-dir %s"
+                            .formatted(found.get(), wal, ShellWord.quote(found.get().toString())));
         }
     }
 

@@ -72,7 +72,7 @@ final class LogPlaceTest {
 
         refused(wal, "Start without --wal-dir", "move these");
         new ClusterFile(wal).write(OWNER);
-        refused(wal, "has one too", "Start without --wal-dir");
+        refused(wal, "has one too");
     }
 
     @Test
@@ -171,5 +171,41 @@ final class LogPlaceTest {
             Files.write(member.resolve("wal-dir"), content);
             refused(wal, "wal-dir", "Delete it");
         }
+    }
+
+    /** What a release in memory leaves, which does not note the place. */
+    private void runRelease(Path log) throws IOException {
+        Files.createDirectories(data);
+        new ClusterFile(log).write(OWNER);
+        Files.createFile(log.resolve("vote"));
+    }
+
+    @Test
+    void a_log_that_a_release_left_inside_the_data_directory_is_found() throws IOException {
+        for (String place : List.of("member/wal", "member/raft/wal", "wal")) {
+            runRelease(data.resolve(place));
+
+            refused(member, data.resolve(place).toString(), "--wal-dir");
+            assertThat(member.resolve("cluster")).doesNotExist();
+            start(data.resolve(place));
+            DirectoryTree.delete(data);
+        }
+    }
+
+    @Test
+    void a_start_without_the_flag_of_a_release_says_so_and_can_be_undone() throws IOException {
+        assertThat(new StartDirectory(data, member).doubt()).isEmpty();
+        runRelease(wal);
+        assertThat(new StartDirectory(data, wal).doubt()).isEmpty();
+        assertThat(new StartDirectory(data, member).doubt().orElseThrow())
+                .contains("begins empty", "--wal-dir");
+        start(member);
+        assertThat(new StartDirectory(data, member).doubt()).isEmpty();
+
+        assertThatThrownBy(() -> start(wal))
+                .hasMessageContainingAll("its data is there", "move these out of " + member)
+                .hasMessageNotContaining("Start without");
+        move(member, other);
+        start(wal);
     }
 }
