@@ -3,6 +3,8 @@ package io.metastore.query;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads conditions on fields, or the paths of fields. Used once. */
 final class QueryParser {
@@ -10,6 +12,12 @@ final class QueryParser {
 
     private static final String ENDS_OF_NAMES = ",=!<>~() \t.[]{}";
     private static final String QUOTES = "\"'";
+
+    /**
+     * A further condition as other languages join it. As part of a value, it would find nothing.
+     */
+    private static final Pattern JOINED =
+            Pattern.compile("(?i)(?<!\\\\)\\s(and|or|&&|\\|\\|)\\s++[^\\s=<>]++\\s*+!?[=<>]");
 
     private final QueryText text;
 
@@ -54,7 +62,15 @@ final class QueryParser {
     private List<String> values() {
         text.skipBlanks();
         if (!text.isBefore(QUOTES)) {
-            return List.of(text.word(",").strip());
+            int start = text.place();
+            String value = text.word(",").strip();
+            Matcher joined = JOINED.matcher(text.since(start));
+            if (joined.find()) {
+                throw text.expected(
+                        "a comma between conditions, all of which must hold, or quotes around the value,",
+                        start + joined.start(1));
+            }
+            return List.of(value);
         }
         String quote = text.isBefore("'") ? "'" : "\"";
         String value = quoted();

@@ -89,6 +89,8 @@ final class QueryTest {
                                | a..b=1 |     | where needs the name of a field at character 3, before ".b=1"
                                | a=1,   |     | where needs the name of a field at the end of "a=1,"
                                | a 1    |     | where needs =, !=, >, >=, <, <= or a comma at character 3, before "1"
+                               | a=b and n=3 | | where needs a comma between conditions, all of which must hold, or quotes around the value, at character 5, before "and n=3"
+                               | a=b OR n != 3 | | where needs a comma between conditions, all of which must hold, or quotes around the value, at character 5, before "OR n != 3"
                                | a>1Gi  |     | where needs a number at character 3, before "1Gi"
                                | a="b   |     | where needs a closing quote, or a backslash before the opening one, at the end of "a="b"
                                | a="b"c |     | where needs a comma at character 6, before "c"
