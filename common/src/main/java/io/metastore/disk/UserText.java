@@ -145,12 +145,18 @@ public final class UserText extends Reader {
         // Encodings with wider characters look like this.
         boolean zero = begins && startsWith('\0') && onMalformed == CodingErrorAction.REPORT;
         if (malformed || zero) {
+            boolean onlyZeros =
+                    zero
+                            && characters.length() > 1
+                            && characters.chars().allMatch(unit -> unit == 0);
             bytes.clear();
             characters.limit(0);
             decoder.reset();
             throw new IOException(
-                    "line %d is not %s; convert the text to UTF-8"
-                            .formatted(line, wide ? "UTF-16" : "UTF-8"));
+                    onlyZeros
+                            ? "line %d has only zero bytes; the file may be damaged".formatted(line)
+                            : "line %d is not %s; convert the text to UTF-8"
+                                    .formatted(line, wide ? "UTF-16" : "UTF-8"));
         }
         return true;
     }

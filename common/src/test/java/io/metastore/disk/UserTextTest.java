@@ -41,6 +41,10 @@ final class UserTextTest {
         "610a5afc72, line 2 is not UTF-8",
         "610ac3, line 2 is not UTF-8",
         "fffe61000a0062, line 2 is not UTF-16",
+        "0000000000000000, line 1 has only zero bytes",
+        "00000000000000, line 1 has only zero bytes",
+        "613a20310a00000000, line 2 has only zero bytes",
+        "000000610000000a, line 1 is not UTF-16",
         "feffd83d000a, line 1 is not UTF-16",
         "fffe000061000000, line 1 is not UTF-16"
     })
