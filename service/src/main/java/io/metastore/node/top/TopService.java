@@ -123,14 +123,20 @@ public final class TopService {
     }
 
     private CompletableFuture<TopResponse> ask(Member member, TopRequest request, int millis) {
-        return peers.top(member.getID(), request, millis + RESPONSE_MILLIS_MAX)
-                .exceptionally(
-                        failure ->
-                                only(
-                                        PeerRequestSender.isUnknownRequest(failure)
-                                                ? State.UNSUPPORTED
-                                                : State.UNREACHABLE))
-                .toCompletableFuture();
+        long timeoutMillis = millis + RESPONSE_MILLIS_MAX;
+        CompletableFuture<TopResponse> report =
+                peers.top(member.getID(), request, timeoutMillis)
+                        .exceptionally(
+                                failure ->
+                                        only(
+                                                PeerRequestSender.isUnknownRequest(failure)
+                                                        ? State.UNSUPPORTED
+                                                        : State.UNREACHABLE))
+                        .toCompletableFuture();
+        // The threads of the peer connections, which count that timeout, may wait for the disk.
+        reserve.after(
+                timeoutMillis + RESERVE_MILLIS, () -> report.complete(only(State.UNREACHABLE)));
+        return report;
     }
 
     private List<MemberLoad> named(List<Member> members, List<TopResponse> reports) {

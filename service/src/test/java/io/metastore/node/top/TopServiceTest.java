@@ -187,4 +187,18 @@ final class TopServiceTest {
                 .hasMessageContaining("the limit must be between");
         assertThat(own.isMeasured()).isFalse();
     }
+
+    @Test
+    void a_call_that_does_not_even_time_out_is_given_up() {
+        member.consensus.memberCalls = (id, request) -> new CompletableFuture<>();
+        var answer = ask(REQUEST);
+
+        reserve.passMillis(4_000 + TopService.RESERVE_MILLIS);
+
+        assertThat(answer).isCompleted();
+        assertThat(answer.join().getMembersList())
+                .extracting(MemberLoad::getState)
+                .containsExactly(
+                        State.COUNTED, State.UNREACHABLE, State.UNREACHABLE, State.UNREACHABLE);
+    }
 }

@@ -35,16 +35,24 @@ final class LibraryCallback implements AnswerReceiver<Message> {
         if (Terms.isAbsurd(options.term(), Terms.of(answer))) {
             fail("member %x answered with an absurd term".formatted(member));
         } else if (request instanceof AppendEntriesRequest entries) {
-            callback.complete(answer, null);
-            options.metrics().answered(member, entries);
-            options.replicators().responded(member, entries, (AppendEntriesResponse) answer);
-            if (entries.getEntriesCount() > 0) {
-                options.replicators()
-                        .entriesAnswered(
-                                PeerIds.peerId(member), entries, (AppendEntriesResponse) answer);
+            var response = (AppendEntriesResponse) answer;
+            if (response.getTerm() > entries.getTerm()) {
+                // The library writes a new term to the disk at once, which may hang.
+                onLibraryThread(() -> entriesAnswered(entries, response));
+            } else {
+                entriesAnswered(entries, response);
             }
         } else {
             onLibraryThread(() -> callback.complete(answer, null));
+        }
+    }
+
+    private void entriesAnswered(AppendEntriesRequest entries, AppendEntriesResponse response) {
+        callback.complete(response, null);
+        options.metrics().answered(member, entries);
+        options.replicators().responded(member, entries, response);
+        if (entries.getEntriesCount() > 0) {
+            options.replicators().entriesAnswered(PeerIds.peerId(member), entries, response);
         }
     }
 

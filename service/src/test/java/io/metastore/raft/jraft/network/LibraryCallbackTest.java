@@ -32,7 +32,7 @@ final class LibraryCallbackTest {
 
     static {
         LibrarySettings.apply();
-        ENTRIES = AppendEntriesRequest.newBuilder().buildPartial();
+        ENTRIES = AppendEntriesRequest.newBuilder().setTerm(5).buildPartial();
     }
 
     private final List<Object> outcomes = new ArrayList<>();
@@ -82,6 +82,15 @@ final class LibraryCallbackTest {
         callback(ENTRIES).answered(confirmation(5));
         assertThat(outcomes).containsExactly(confirmation(5));
         assertThat(libraryThread).isEmpty();
+    }
+
+    /** The connection's thread must not wait for the disk, to which the term is written. */
+    @Test
+    void an_answer_with_a_new_term_waits_for_a_thread_of_the_library() {
+        callback(ENTRIES).answered(confirmation(6));
+        assertThat(outcomes).isEmpty();
+        libraryThread.remove().run();
+        assertThat(outcomes).containsExactly(confirmation(6));
     }
 
     /** The library may still hold the lock under which it sends. */
