@@ -12,6 +12,7 @@ import io.metastore.node.browse.TimeService;
 import io.metastore.node.kv.KvReader;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.KvWriter;
+import io.metastore.node.kv.LargeResponseWarning;
 import io.metastore.node.kv.RepeatableWrites;
 import io.metastore.node.kv.ResponseBuilder;
 import io.metastore.node.lease.LeaseGrants;
@@ -177,7 +178,8 @@ public final class NodeServices {
                         node.stores.keys(),
                         log.proposals(),
                         responses,
-                        node.settings.proposals().requestBytesMax()),
+                        node.settings.proposals().requestBytesMax(),
+                        new LargeResponseWarning(node.environment)),
                 log.reads(),
                 node.space().admission(),
                 node.settings.kvLimits());

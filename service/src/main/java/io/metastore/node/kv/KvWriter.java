@@ -32,12 +32,18 @@ public final class KvWriter {
     private final MvccStore store;
     private final Proposals proposals;
     private final ResponseBuilder answers;
+    private final LargeResponseWarning warning;
 
     /** So many keys take at most a quarter of the memory, however large they are. */
     private final long unmeasuredKeysMax;
 
     public KvWriter(
-            MvccStore store, Proposals proposals, ResponseBuilder answers, int requestBytesMax) {
+            MvccStore store,
+            Proposals proposals,
+            ResponseBuilder answers,
+            int requestBytesMax,
+            LargeResponseWarning warning) {
+        this.warning = warning;
         this.store = store;
         this.proposals = proposals;
         this.answers = answers;
@@ -84,7 +90,7 @@ public final class KvWriter {
             return submitCounted(command, answers.emptyRoom(), caller);
         }
         return answers.buildHeld(room -> measure(command, room))
-                .handle(KvWriter::allowance)
+                .handle(this::allowance)
                 .thenComposeAsync(room -> submitCounted(command, room, caller), caller.executor());
     }
 
@@ -122,12 +128,13 @@ public final class KvWriter {
     }
 
     /** Nothing has been written yet, so a response that never fits makes the request too large. */
-    private static ResponseRoom allowance(ResponseBuilder.Built<Boolean> built, Throwable failure) {
+    private ResponseRoom allowance(ResponseBuilder.Built<Boolean> built, Throwable failure) {
         if (failure == null) {
             return built.room();
         }
         Throwable cause = Failures.cause(failure);
         if (cause instanceof EtcdException e && e.error() == EtcdError.ANSWER_TOO_LARGE) {
+            warning.refused(answers.memory().bytesMax() / ResponseRoom.COPIES);
             throw EtcdError.REQUEST_TOO_LARGE.exception();
         }
         throw new CompletionException(cause);

@@ -11,6 +11,7 @@ import io.metastore.command.Command;
 import io.metastore.log.AuditLog;
 import io.metastore.member.Identity;
 import io.metastore.node.ReplicaFixture;
+import io.metastore.node.TestEnvironment;
 import io.metastore.node.access.AuditTrail;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
@@ -26,6 +27,7 @@ import io.metastore.node.kv.KvLimits;
 import io.metastore.node.kv.KvReader;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.KvWriter;
+import io.metastore.node.kv.LargeResponseWarning;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.ResponseBuilder;
 import io.metastore.node.replication.Headers;
@@ -81,7 +83,12 @@ final class BrowseFixture {
                         new LeaderDiskStatus(member.timer::nanoTime));
         return new KvService(
                 new KvReader(member.store, responses, guard, headers, member.stats),
-                new KvWriter(member.store, member.proposals, responses, REQUEST_BYTES_MAX),
+                new KvWriter(
+                        member.store,
+                        member.proposals,
+                        responses,
+                        REQUEST_BYTES_MAX,
+                        new LargeResponseWarning(new TestEnvironment(member.timer).environment())),
                 reads,
                 space.admission(),
                 limits);

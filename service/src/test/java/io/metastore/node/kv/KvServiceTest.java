@@ -9,6 +9,7 @@ import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.command.Command;
 import io.metastore.member.Identity;
 import io.metastore.node.ReplicaFixture;
+import io.metastore.node.TestEnvironment;
 import io.metastore.node.access.Caller;
 import io.metastore.node.admission.Alarms;
 import io.metastore.node.admission.SpaceGuards;
@@ -110,7 +111,12 @@ final class KvServiceTest {
                         new CorruptionGuard(cause -> {}),
                         headers,
                         member.stats),
-                new KvWriter(member.store, member.proposals, responses, 1 << 20),
+                new KvWriter(
+                        member.store,
+                        member.proposals,
+                        responses,
+                        1 << 20,
+                        new LargeResponseWarning(new TestEnvironment(member.timer).environment())),
                 reads(),
                 space.admission(),
                 new KvLimits(1 << 20, 128));

@@ -12,6 +12,7 @@ import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.command.Command;
 import io.metastore.node.ReplicaFixture;
+import io.metastore.node.TestEnvironment;
 import io.metastore.node.access.Caller;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,12 +24,14 @@ final class KvWriterTest {
     private final ReplicaFixture member = new ReplicaFixture(1);
     private final MessageMemory memory =
             new MessageMemory(1 << 20, 7_000, 3_000, member.timer::nanoTime);
+    private final TestEnvironment environment = new TestEnvironment(member.timer);
     private final KvWriter writer =
             new KvWriter(
                     member.store,
                     member.proposals,
                     new ResponseBuilder(memory, Runnable::run),
-                    1 << 20);
+                    1 << 20,
+                    new LargeResponseWarning(environment.environment()));
 
     @BeforeEach
     void fill() {
@@ -57,6 +60,17 @@ final class KvWriterTest {
                                     RangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO)));
         }
         return writer.txn(txn.build(), Caller.ofMember(Runnable::run)).toCompletableFuture();
+    }
+
+    @Test
+    void the_log_names_the_setting_once_a_minute() {
+        assertThat(putAndRanges(100)).isCompletedExceptionally();
+        assertThat(putAndRanges(100)).isCompletedExceptionally();
+        assertThat(environment.lines).singleElement().asString().contains("message-memory-bytes");
+
+        member.timer.passMillis(60_000);
+        assertThat(putAndRanges(100)).isCompletedExceptionally();
+        assertThat(environment.lines).hasSize(2);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.metastore.auth.AuthStore;
 import io.metastore.command.Author;
 import io.metastore.lease.LeaseStore;
 import io.metastore.node.ReplicaFixture;
+import io.metastore.node.TestEnvironment;
 import io.metastore.node.access.AuditTrail;
 import io.metastore.node.access.Authenticator;
 import io.metastore.node.access.Caller;
@@ -26,6 +27,7 @@ import io.metastore.node.kv.KvLimits;
 import io.metastore.node.kv.KvReader;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.KvWriter;
+import io.metastore.node.kv.LargeResponseWarning;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.ResponseBuilder;
 import io.metastore.node.lease.LeaseGrants;
@@ -84,7 +86,13 @@ final class LockFixture {
         KvService kv =
                 new KvService(
                         reader,
-                        new KvWriter(member.store, member.proposals, responses, 1 << 20),
+                        new KvWriter(
+                                member.store,
+                                member.proposals,
+                                responses,
+                                1 << 20,
+                                new LargeResponseWarning(
+                                        new TestEnvironment(member.timer).environment())),
                         reads,
                         space.admission(),
                         new KvLimits(1 << 20, 128));
