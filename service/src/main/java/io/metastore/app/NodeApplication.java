@@ -7,6 +7,7 @@ import io.metastore.app.reload.Reloads;
 import io.metastore.app.reload.SettingsFiles;
 import io.metastore.app.start.ServiceManager;
 import io.metastore.app.stop.OrderlyStop;
+import io.metastore.app.stop.StopDeadline;
 import io.metastore.app.stop.StopSignals;
 import io.metastore.connection.ConnectionExtension;
 import io.metastore.grpc.interceptor.CallRules;
@@ -127,6 +128,7 @@ public final class NodeApplication implements QuarkusApplication {
     }
 
     private void stop() {
+        StopDeadline.start(config.values().millis("shutdown-timeout"), node.health());
         LOG.infof("%s is stopping after a signal", config.member().name());
         LogOutputs.ending();
         try {

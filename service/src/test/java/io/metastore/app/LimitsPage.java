@@ -37,6 +37,9 @@ final class LimitsPage {
                of etcd try again elsewhere, and watches miss no event.
             5. It waits for all other calls, up to `shutdown-timeout`. Then it exits with code 0.
 
+            A member whose disk or apply thread is stuck ends after `shutdown-timeout` without closing its files, with code 1. Any other
+            member does so 30 s later. No acknowledged write is lost. The kernel may keep the process until the disk responds.
+
             A second signal ends the process at once. In Kubernetes, `terminationGracePeriodSeconds` (30 by default) should be some
             seconds longer than `shutdown-timeout`.
             """;

@@ -26,12 +26,7 @@ public final class ProcessRestart {
     /** Does not return if it succeeds. Otherwise it returns the reason. */
     public static String inPlace() {
         try {
-            // The temporary directory may be mounted noexec. This one has served for a library.
-            String usable = System.getProperty("io.netty.native.workdir");
-            if (usable != null) {
-                System.getProperties().putIfAbsent("jna.tmpdir", usable);
-            }
-            NativeLibrary process = NativeLibrary.getProcess();
+            NativeLibrary process = process();
             String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
             StringArray arguments = arguments();
             closeFilesOnExec(process.getFunction("fcntl"));
@@ -40,6 +35,15 @@ public final class ProcessRestart {
         } catch (IOException | RuntimeException | LinkageError e) {
             return e.toString();
         }
+    }
+
+    static NativeLibrary process() {
+        // The temporary directory may be mounted noexec. This one has served for a library.
+        String usable = System.getProperty("io.netty.native.workdir");
+        if (usable != null) {
+            System.getProperties().putIfAbsent("jna.tmpdir", usable);
+        }
+        return NativeLibrary.getProcess();
     }
 
     /** In an encoding that keeps every byte. */

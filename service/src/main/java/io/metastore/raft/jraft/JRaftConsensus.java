@@ -66,6 +66,10 @@ public final class JRaftConsensus implements Consensus {
     private final ConsensusObserver observer;
     private final Set<Proposal> proposals = ConcurrentHashMap.newKeySet();
     private volatile @Nullable RunningNode running;
+
+    /** Is still watched, because its disk or its apply thread may keep it from ending. */
+    private volatile @Nullable RunningNode closing;
+
     private @Nullable DirectoryLock lock;
 
     public JRaftConsensus(ConsensusConfig config, PeerAccess access, ConsensusObserver observer) {
@@ -270,6 +274,7 @@ public final class JRaftConsensus implements Consensus {
     @Override
     public Activity activity() {
         RunningNode node = running;
+        node = node == null ? closing : node;
         return node == null ? Consensus.super.activity() : node.activity();
     }
 
@@ -284,12 +289,14 @@ public final class JRaftConsensus implements Consensus {
     @Override
     public synchronized void close() {
         RunningNode node = running;
+        closing = node;
         running = null;
         try {
             if (node != null) {
                 node.close();
             }
         } finally {
+            closing = null;
             proposals.forEach(proposal -> proposal.lost("closed"));
             unlock();
         }

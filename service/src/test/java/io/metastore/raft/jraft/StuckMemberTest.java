@@ -51,6 +51,28 @@ final class StuckMemberTest {
     }
 
     @Test
+    void a_member_that_cannot_end_still_shows_what_is_stuck() {
+        var mayApply = new CompletableFuture<Void>();
+        try (TestGroup group = new TestGroup(directory, 1).start()) {
+            TestMember stuck = group.leader();
+            stuck.commit("before");
+            stuck.machine().mayApply = mayApply;
+            var consensus = stuck.consensus();
+            try {
+                var unused = stuck.propose("stuck");
+                Eventually.until("it is stuck", () -> consensus.activity().applyOperation() != 0);
+
+                new Thread(consensus::close).start();
+
+                Eventually.until("it is closing", () -> consensus.status().role() == Role.STOPPED);
+                assertThat(consensus.activity().applyOperation()).isNotZero();
+            } finally {
+                mayApply.complete(null);
+            }
+        }
+    }
+
+    @Test
     void the_others_elect_a_leader_when_theirs_stands_aside() {
         try (TestGroup group = new TestGroup(directory, 3, 1000, 50).start()) {
             TestMember silent = group.leader();
