@@ -1,22 +1,41 @@
 package io.metastore.cli.tool.connection;
 
 import io.grpc.Channel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.EtcdError;
+import io.metastore.api.OwnErrors;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.ClusterGrpc.ClusterBlockingStub;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.etcdserverpb.StatusRequest;
+import io.metastore.api.healthpb.HealthCheckRequest;
+import io.metastore.api.healthpb.HealthCheckResponse.ServingStatus;
+import io.metastore.api.healthpb.HealthGrpc;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolFailure;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
 /** A connection to one of several members that can serve cluster requests. */
 public final class ClusterConnection implements AutoCloseable {
+    private static final Set<Status.Code> NOT_SIGNED_IN =
+            Set.of(
+                    Status.Code.INVALID_ARGUMENT,
+                    Status.Code.UNAUTHENTICATED,
+                    Status.Code.PERMISSION_DENIED);
+
+    private enum Fitness {
+        SERVES,
+        NOT_READY,
+        NONE
+    }
+
     private final ConnectionOptions options;
     private final Connection connection;
 
@@ -26,40 +45,70 @@ public final class ClusterConnection implements AutoCloseable {
     }
 
     /**
-     * Connects to one of the endpoints that respond and serve all requests, or otherwise to the
-     * last that was tried. Each time, another one may be the first, so that the members share the
-     * work of many short commands.
+     * Connects to one of the endpoints that respond and serve all requests. Otherwise it takes one
+     * that responds but is not ready, or else the last. Each time, another one may be the first, so
+     * that the members share the work of many short commands.
      *
      * @throws ToolFailure if the last endpoint cannot be used
      */
     public static ClusterConnection open(ConnectionOptions options) {
         List<Endpoint> endpoints = new ArrayList<>(options.endpoints());
         Collections.rotate(endpoints, ThreadLocalRandom.current().nextInt(endpoints.size()));
-        for (Endpoint endpoint : endpoints.subList(0, endpoints.size() - 1)) {
+        Endpoint last = endpoints.get(endpoints.size() - 1);
+        Endpoint fallback = last;
+        for (Endpoint endpoint : endpoints) {
+            if (endpoint.equals(last) && fallback.equals(last)) {
+                break;
+            }
             Connection connection = options.connect(endpoint);
-            if (serves(connection, options)) {
+            Fitness fitness = fitness(connection.channel(), options);
+            if (fitness == Fitness.SERVES) {
                 return new ClusterConnection(options, connection);
             }
             connection.close();
+            if (fitness == Fitness.NOT_READY) {
+                fallback = endpoint;
+            }
         }
-        Endpoint last = endpoints.get(endpoints.size() - 1);
-        return new ClusterConnection(options, options.connect(last));
+        return new ClusterConnection(options, options.connect(fallback));
     }
 
-    private static boolean serves(Connection connection, ConnectionOptions options) {
+    private static Fitness fitness(Channel channel, ConnectionOptions options) {
         try {
-            Channel channel = connection.channel();
             var status =
                     options.limited(MaintenanceGrpc.newBlockingStub(channel))
                             .status(StatusRequest.getDefaultInstance());
-            // A learner rejects the second request unless it serves clients.
-            return !status.getIsLearner()
-                    || options.limited(ClusterGrpc.newBlockingStub(channel))
-                            .memberList(MemberListRequest.getDefaultInstance())
-                            .hasHeader();
+            if (status.getIsLearner()) {
+                // A learner rejects this unless it serves clients.
+                var unused =
+                        options.limited(ClusterGrpc.newBlockingStub(channel))
+                                .memberList(MemberListRequest.getDefaultInstance());
+            }
+            return status.getErrorsList().stream().anyMatch(ClusterConnection::isOfMemberAlone)
+                    ? Fitness.NOT_READY
+                    : Fitness.SERVES;
         } catch (StatusRuntimeException e) {
-            // Try the next one. Errors are reported only for the last.
-            return false;
+            // Errors are reported only for the endpoint that is chosen.
+            return NOT_SIGNED_IN.contains(e.getStatus().getCode())
+                    ? health(channel, options)
+                    : Fitness.NONE;
+        }
+    }
+
+    /** Alarms are the same at all members. */
+    private static boolean isOfMemberAlone(String error) {
+        return error.startsWith(OwnErrors.NOT_READY) || error.equals(EtcdError.NO_LEADER.message());
+    }
+
+    /** Unlike the status, this needs no user. */
+    private static Fitness health(Channel channel, ConnectionOptions options) {
+        try {
+            var health =
+                    options.limited(HealthGrpc.newBlockingStub(channel))
+                            .check(HealthCheckRequest.getDefaultInstance());
+            return health.getStatus() == ServingStatus.SERVING ? Fitness.SERVES : Fitness.NOT_READY;
+        } catch (StatusRuntimeException e) {
+            return Fitness.NONE;
         }
     }
 
