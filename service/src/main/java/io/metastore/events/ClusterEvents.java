@@ -27,7 +27,7 @@ public final class ClusterEvents {
         List<LogLine> lines = new ArrayList<>(members.see(sight));
         lines.addAll(reach.see(sight, now));
         Majority majority = Majority.of(sight.members(), reach.away());
-        lines.addAll(leader.see(sight.leader(), !majority.isLost(), now));
+        lines.addAll(leader.see(sight, !majority.isLost(), now));
         lines.addAll(lag.see(sight, now));
         lines.addAll(alarms.see(sight));
         remind(majority, now, lines);

@@ -17,6 +17,9 @@ final class LeaderEvents {
     private Observation.Leader told = new Observation.Leader(0, 0);
     private final NoLeader missed = new NoLeader();
 
+    /** Whether the others may have had a leader while this member knew none. */
+    private boolean blind;
+
     LeaderEvents(Names names) {
         this.names = names;
     }
@@ -24,12 +27,19 @@ final class LeaderEvents {
     /**
      * @param majority whether enough members are reachable to elect a leader
      */
-    List<LogLine> see(Observation.Leader leader, boolean majority, Moment now) {
+    List<LogLine> see(Observation sight, boolean majority, Moment now) {
+        Observation.Leader leader = sight.leader();
+        if (leader.id() == 0 && sight.troubled()) {
+            blind = true;
+            missed.end();
+            return List.of();
+        }
         if (leader.id() == 0) {
             return missed.see(majority, told.id() == 0 ? START_MILLIS : ELECTION_MILLIS, now);
         }
         // Beyond the limit, the line comes later, without the duration.
         if ((leader.equals(told) && !missed.isTold()) || !lines.allows(now)) {
+            blind = false;
             missed.end();
             return List.of();
         }
@@ -44,10 +54,11 @@ final class LeaderEvents {
             text += " now, after " + names.of(told.id());
         }
         Moment since = missed.since();
-        if (since != null && told.id() != 0) {
+        if (since != null && told.id() != 0 && !blind) {
             text += "; there was no leader for " + now.textSince(since);
         }
         missed.forget();
+        blind = false;
         told = leader;
         return LogLine.info(text)
                 .fact("leader", names.of(leader.id()))

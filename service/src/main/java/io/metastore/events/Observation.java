@@ -11,12 +11,14 @@ import java.util.Map;
  * @param self the id of this member
  * @param settled whether it has applied the log that existed when it started. Before that, it sees
  *     a past state
+ * @param troubled whether it cannot do its work, and so may not learn of a leader
  * @param answering the members that answered the last request, with the number of entries that each
  *     is behind
  */
 public record Observation(
         long self,
         boolean settled,
+        boolean troubled,
         List<Member> members,
         Leader leader,
         Map<Long, Long> answering,

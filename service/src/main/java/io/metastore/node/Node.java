@@ -8,6 +8,7 @@ import io.metastore.apply.Applier;
 import io.metastore.engine.StateStorage;
 import io.metastore.member.Identity;
 import io.metastore.node.access.MemberGate;
+import io.metastore.node.access.UnavailableException;
 import io.metastore.node.admission.Alarms;
 import io.metastore.node.admission.SpaceGuards;
 import io.metastore.node.auth.Authentication;
@@ -132,6 +133,7 @@ public final class Node implements AutoCloseable {
                         cluster::isRestrictedLearner,
                         cluster::isCorrupt,
                         stores.standby()::committed);
+        health().onRefusal(this::refuse);
         stores.alarms().onChange(this::alarmsChanged);
         authentication =
                 new Authentication(
@@ -155,6 +157,15 @@ public final class Node implements AutoCloseable {
 
     private boolean isRecovering() {
         return !publisher.isPublished();
+    }
+
+    private void refuse(String reason) {
+        var refusal = reason.isEmpty() ? null : UnavailableException.stuck(reason);
+        gate.refuseWith(refusal);
+        replication.reads().refuseWith(refusal);
+        if (refusal != null) {
+            replication.proposals().giveUp();
+        }
     }
 
     private void alarmsChanged(List<AlarmMember> raised) {

@@ -87,6 +87,7 @@ class NodeMetricsTest {
             metastore_member_recovering 1
             metastore_member_trouble{cause="apply"} 0
             metastore_member_trouble{cause="behind"} 0
+            metastore_member_trouble{cause="commit"} 0
             metastore_member_trouble{cause="disk"} 0
             metastore_member_trouble{cause="pauses"} 0
             metastore_member_trouble{cause="timer"} 0

@@ -170,6 +170,20 @@ final class ClusterEventsTest {
     }
 
     @Test
+    void a_member_that_cannot_do_its_work_does_not_claim_that_there_is_no_leader() {
+        begun();
+        cluster.troubled = true;
+        cluster.leader = new Observation.Leader(0, 2);
+        assertThat(cluster.told(2 * MINUTE)).isEmpty();
+
+        cluster.troubled = false;
+        assertThat(cluster.told(1000)).isEmpty();
+        cluster.leader = new Observation.Leader(3, 3);
+
+        assertThat(cluster.told(MINUTE)).containsExactly("INFO m3 leads now, after m1 term=3");
+    }
+
+    @Test
     void changes_of_the_members_are_told_by_name() {
         begun();
         cluster.members.add(Watched.member(4).setIsLearner(true).clearName().build());

@@ -22,6 +22,7 @@ final class Watched {
     final List<AlarmMember> alarms = new ArrayList<>();
     Observation.Leader leader = new Observation.Leader(1, 2);
     boolean settled = true;
+    boolean troubled;
 
     private final ClusterEvents events = new ClusterEvents();
     private long millis;
@@ -60,6 +61,6 @@ final class Watched {
                 .map(Member::getID)
                 .filter(id -> id != 1 && !away.contains(id))
                 .forEach(id -> answering.put(id, behind.getOrDefault(id, 0L)));
-        return new Observation(1, settled, members, leader, answering, alarms);
+        return new Observation(1, settled, troubled, members, leader, answering, alarms);
     }
 }

@@ -172,6 +172,7 @@ final class HttpRoutesTest {
                         "ok");
         assertThat(http.get("/readyz/data_corruption?verbose&exclude=data_corruption").body())
                 .isEqualTo("[+]data_corruption ok\nok\n");
+        assertThat(http.get("/readyz/progress?verbose").body()).isEqualTo("[+]progress ok\nok\n");
     }
 
     @Test

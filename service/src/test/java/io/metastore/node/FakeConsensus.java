@@ -31,6 +31,7 @@ public final class FakeConsensus implements Consensus {
     public boolean soleVoter;
     public long committedIndex;
     public long appliedIndex;
+    public long uncommitted;
 
     /** Whether what is proposed is committed and applied at once, or never. */
     public boolean committing;
@@ -157,7 +158,8 @@ public final class FakeConsensus implements Consensus {
 
     @Override
     public ConsensusStatus status() {
-        return new ConsensusStatus(Role.LEADER, 1, 1, committedIndex, appliedIndex, committedIndex);
+        return new ConsensusStatus(
+                Role.LEADER, 1, 1, committedIndex, appliedIndex, committedIndex + uncommitted);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.metastore.member.Identity;
 import io.metastore.node.admission.RequestLimits;
 import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.auth.AuthSettings;
+import io.metastore.node.health.Surroundings;
 import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
@@ -21,6 +22,7 @@ import io.metastore.node.replication.ProposalLimits;
 import io.metastore.node.runtime.NodeDurations;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeEvents;
+import io.metastore.raft.Activity;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.Peer;
 import io.metastore.raft.ReadMode;
@@ -29,6 +31,7 @@ import io.metastore.watch.WatchLimits;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -113,6 +116,28 @@ public final class SoloMember implements AutoCloseable {
     public void regainMajority() throws Exception {
         consensus.elect();
         node.ready().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Runs a task while the member believes that its disk hangs and that others can go on. */
+    public void whileStuck(Callable<?> task) throws Exception {
+        var hanging = new Activity(true, 0, 7, 0);
+        var around = new Surroundings(false, 0, true, false, "", 0);
+        // On the watchdog thread, so that no real tick comes between.
+        node.environment
+                .executors()
+                .watchdog()
+                .submit(
+                        () -> {
+                            for (int i = 0; i < 35; i++) {
+                                node.health().tick(0, hanging, around);
+                            }
+                            try {
+                                return task.call();
+                            } finally {
+                                node.health().tick(0, consensus.activity(), around);
+                            }
+                        })
+                .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }
 
     public Node node() {

@@ -7,9 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.api.etcdserverpb.AuthEnableRequest;
+import io.metastore.api.etcdserverpb.AuthUserAddRequest;
+import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
 import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.HashRequest;
+import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.metastore.api.etcdserverpb.MemberRemoveRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.StatusRequest;
@@ -229,6 +234,66 @@ final class MemberGateTest {
 
         assertServed("/kv", "/api/v1/backup");
         assertThat(watch).isNotDone();
+    }
+
+    @Test
+    void a_stuck_member_refuses_what_would_wait_for_its_log() throws Exception {
+        var member = new SoloMember();
+        start(member);
+        rest.put("/kv/a", "1");
+
+        member.whileStuck(
+                () -> {
+                    HttpResponse<String> write = rest.put("/kv/a", "2");
+                    assertProblem(write, "STUCK");
+                    assertThat(write.body()).contains("its disk has not finished a write for");
+                    assertProblem(rest.get("/kv/a"), "STUCK");
+                    assertProblem(rest.get("/api/v1/members"), "STUCK");
+                    assertRejected(
+                            "this member is stuck",
+                            raftKv().put(PutRequest.newBuilder().setKey(KEY).build(), client),
+                            services.leases()
+                                    .keepAlive(LeaseKeepAliveRequest.getDefaultInstance(), client),
+                            services.cluster()
+                                    .memberRemove(
+                                            MemberRemoveRequest.getDefaultInstance(), client));
+                    assertThat(watch()).isCompletedWithValue(EtcdError.UNHEALTHY);
+                    assertServed("/status", "/api/v1/session", "/kv/a?serializable=true");
+                    return true;
+                });
+
+        assertThat(rest.get("/kv/a").body()).isEqualTo("1");
+        assertThat(rest.put("/kv/a", "3").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void a_stuck_member_lets_users_sign_in_unless_the_first_token_needs_a_write() throws Exception {
+        var member = new SoloMember();
+        start(member);
+        var users = node.authentication().service();
+        await(
+                users.userAdd(
+                        AuthUserAddRequest.newBuilder().setName("root").setPassword("p").build(),
+                        client));
+        await(
+                users.userGrantRole(
+                        AuthUserGrantRoleRequest.newBuilder()
+                                .setUser("root")
+                                .setRole("root")
+                                .build(),
+                        client));
+        await(users.enable(AuthEnableRequest.getDefaultInstance(), client));
+        var request = AuthenticateRequest.newBuilder().setName("root").setPassword("p").build();
+        var signIn = node.authentication().signIn();
+
+        assertThatThrownBy(
+                        () -> member.whileStuck(() -> await(signIn.authenticate(request, client))))
+                .hasMessageContaining("this member is stuck");
+        await(signIn.authenticate(request, client));
+        member.whileStuck(
+                () ->
+                        assertThat(await(signIn.authenticate(request, client)).getToken())
+                                .isNotEmpty());
     }
 
     private void raiseCorrupt(long memberId) throws Exception {

@@ -97,17 +97,20 @@ public final class ChecksHandler implements Handler<RoutingContext> {
         boolean ok = lines.stream().allMatch(line -> line.result().ok());
         StringBuilder body = new StringBuilder();
         if (verbose || !ok) {
-            lines.forEach(line -> body.append(line.text()));
+            lines.stream()
+                    .filter(line -> lines.size() == 1 || !line.isQuiet())
+                    .forEach(line -> body.append(line.text()));
         }
         body.append(ok ? "ok\n" : "\n");
         PlainText.answer(request, ok ? OK : UNAVAILABLE, body.toString());
     }
 
     private record Line(NodeCheck check, CheckResult result) {
+        boolean isQuiet() {
+            return check.isQuiet() && result.equals(CheckResult.passed());
+        }
+
         String text() {
-            if (check.isQuiet() && result.equals(CheckResult.passed())) {
-                return "";
-            }
             String name = check.name();
             String warning = result.reason().isEmpty() ? "" : ", but " + result.reason();
             return result.ok()

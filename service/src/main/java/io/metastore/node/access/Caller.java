@@ -147,10 +147,12 @@ public final class Caller implements Executor {
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> change) {
         RequestKind kind = RequestKind.ofChange(request);
+        Supplier<CompletionStage<T>> admitted =
+                kind == RequestKind.STATUS ? change : unlessStuck(change);
         return counted(
                 request,
                 kind,
-                trail.record(this, request, true, () -> run(kind, request, permission, change)));
+                trail.record(this, request, true, () -> run(kind, request, permission, admitted)));
     }
 
     /**
@@ -194,6 +196,17 @@ public final class Caller implements Executor {
                 request,
                 kind,
                 trail.record(this, request, false, () -> read(kind, request, permission, read)));
+    }
+
+    /**
+     * For an operation that would wait for the log of this member. Changes and linearizable reads
+     * are refused without this.
+     */
+    public <T> Supplier<CompletionStage<T>> unlessStuck(Supplier<CompletionStage<T>> operation) {
+        return () -> {
+            rules.gate().requireProgress();
+            return operation.get();
+        };
     }
 
     private <T> CompletionStage<T> counted(

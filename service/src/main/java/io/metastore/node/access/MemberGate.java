@@ -5,6 +5,7 @@ import io.metastore.api.admin.StandbyState;
 import io.metastore.node.access.UnavailableException.Reason;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which requests this member serves in its present state, whoever sends them. Every {@link
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
  *   <li>A learner serves its status and local reads, unless it has {@code
  *       --learner-serves-clients}.
  *   <li>A member that the alarm CORRUPT names serves its status and what a repair needs.
+ *   <li>A member that is <em>stuck</em> serves what does not wait for its log.
  *   <li>The members of a standby serve what {@link StandbyRules} says.
  * </ul>
  */
@@ -28,6 +30,7 @@ public final class MemberGate {
     private final BooleanSupplier learner;
     private final BooleanSupplier corrupt;
     private final Supplier<StandbyState> standby;
+    private volatile @Nullable UnavailableException stuck;
 
     public MemberGate(
             BooleanSupplier recovering,
@@ -63,6 +66,19 @@ public final class MemberGate {
     /** Whether this member admits the requests of all kinds that its cluster serves. */
     public boolean admitsAll() {
         return !isRecovering() && !learner.getAsBoolean() && !isCorrupt();
+    }
+
+    /** Sets the response to requests that would wait for the log; null admits them. */
+    public void refuseWith(@Nullable UnavailableException refusal) {
+        stuck = refusal;
+    }
+
+    /** Throws an {@link UnavailableException} while this member is stuck. */
+    void requireProgress() {
+        UnavailableException refusal = stuck;
+        if (refusal != null) {
+            throw refusal;
+        }
     }
 
     /**

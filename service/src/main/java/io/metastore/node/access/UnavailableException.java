@@ -14,7 +14,8 @@ public final class UnavailableException extends RuntimeException {
         RECOVERING(
                 "this member has started and waits for a majority of the cluster;"
                         + " start the other members, which its log names, or wait while it receives a snapshot"),
-        CORRUPT("the alarm CORRUPT names this member, so it serves no data; use another member");
+        CORRUPT("the alarm CORRUPT names this member, so it serves no data; use another member"),
+        STUCK("this member is stuck; use another member");
 
         private final String text;
 
@@ -26,8 +27,16 @@ public final class UnavailableException extends RuntimeException {
     private final Reason reason;
 
     public UnavailableException(Reason reason) {
-        super("metastore: " + reason.text, null, false, false);
+        this(reason, reason.text);
+    }
+
+    private UnavailableException(Reason reason, String text) {
+        super("metastore: " + text, null, false, false);
         this.reason = reason;
+    }
+
+    public static UnavailableException stuck(String why) {
+        return new UnavailableException(Reason.STUCK, Reason.STUCK.text + " (" + why + ")");
     }
 
     public Reason reason() {

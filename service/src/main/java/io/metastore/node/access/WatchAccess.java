@@ -75,7 +75,8 @@ public final class WatchAccess {
                         caller.permitted(
                                 request,
                                 check -> check.read(range),
-                                () -> CompletableFuture.completedFuture(caller)));
+                                caller.unlessStuck(
+                                        () -> CompletableFuture.completedFuture(caller))));
     }
 
     private static WatchPermission permission(

@@ -21,6 +21,7 @@ import io.metastore.node.runtime.Failures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Checks who clients are: by a token, by a name and a password, or by a certificate. Any thread;
@@ -93,13 +94,18 @@ public final class SignIn implements Authenticator {
         // Without a leader, operators still have to see what is wrong.
         return reads.latest(executor)
                 .thenCompose(point -> check(password, caller.origin(), executor))
-                .thenCompose(account -> tokens.ready(executor).thenApply(ready -> account))
+                .thenCompose(account -> tokensReady(caller).thenApply(ready -> account))
                 .thenApply(
                         account ->
                                 AuthenticateResponse.newBuilder()
                                         .setHeader(headers.current())
                                         .setToken(tokens.issue(users.state(), account))
                                         .build());
+    }
+
+    private CompletionStage<Void> tokensReady(Caller caller) {
+        Supplier<CompletionStage<Void>> ready = () -> tokens.ready(caller.executor());
+        return (tokens.needsWrite(users.state()) ? caller.unlessStuck(ready) : ready).get();
     }
 
     /** Unknown users and wrong passwords lead to the same error. */

@@ -46,6 +46,11 @@ final class SimpleTokens implements Tokens {
     }
 
     @Override
+    public boolean needsWrite(AuthState state) {
+        return state.tokenKey().isEmpty();
+    }
+
+    @Override
     public String issue(AuthState state, Account account) {
         return SignedToken.issue(
                 account.user().getName(), wallMillis.getAsLong(), signature(state, account));

@@ -11,6 +11,11 @@ interface Tokens {
     /** Completes on the executor when tokens can be issued. */
     CompletionStage<Void> ready(Executor executor);
 
+    /** Whether {@link #ready} has to write to the log. */
+    default boolean needsWrite(AuthState state) {
+        return false;
+    }
+
     /** A new token for a user who has signed in. */
     String issue(AuthState state, Account account);
 

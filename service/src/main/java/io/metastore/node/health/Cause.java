@@ -9,7 +9,10 @@ public enum Cause {
     TIMER,
     PAUSES,
     BEHIND,
-    UNREACHABLE;
+    UNREACHABLE,
+
+    /** The only one that is no fault of this member. */
+    COMMIT;
 
     /** The name in metrics and log lines. */
     public String label() {

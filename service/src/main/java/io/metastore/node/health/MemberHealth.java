@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +24,12 @@ public final class MemberHealth {
 
     /** A write to the disk or the application of an entry that takes this long is stuck. */
     static final long STUCK_MILLIS = 2000;
+
+    /**
+     * After this time in one such operation, requests are better off at another member. The same
+     * time without a commit means that no member can write.
+     */
+    static final long STANDSTILL_MILLIS = 3000;
 
     /** What such an operation takes beyond this is lost time. */
     static final long OPERATION_MILLIS_MAX = 200;
@@ -43,6 +50,7 @@ public final class MemberHealth {
      * @param troubles what makes the member unfit for requests
      * @param slowness what would, if the others were better off
      * @param heldUp whether it should not take over from a slow leader
+     * @param refusal why it takes no requests that need the log; empty if it does
      */
     private record Verdict(
             Map<Cause, String> troubles,
@@ -50,13 +58,19 @@ public final class MemberHealth {
             boolean stuck,
             boolean heldUp,
             boolean othersSuffice,
-            String leaderProblem) {}
+            String leaderProblem,
+            String refusal) {
+        boolean atFault() {
+            return troubles.keySet().stream().anyMatch(cause -> cause != Cause.COMMIT);
+        }
+    }
 
     private final NodeEnvironment environment;
     private final Wait disk = new Wait();
     private final Wait apply = new Wait();
     private final Wait timer = new Wait();
     private final Wait behind = new Wait();
+    private final Wait uncommitted = new Wait();
     private final Wait unreached = new Wait();
     private final Wait leaderless = new Wait();
     private final Wait indispensable = new Wait();
@@ -68,8 +82,11 @@ public final class MemberHealth {
     private long ticks;
     private long tickedNanos;
     private long awaitedIndex;
+    private boolean toldOfTrouble;
+    private volatile Consumer<String> refusals = reason -> {};
     private volatile long timerProbe;
-    private volatile Verdict verdict = new Verdict(Map.of(), List.of(), false, false, false, "");
+    private volatile Verdict verdict =
+            new Verdict(Map.of(), List.of(), false, false, false, "", "");
 
     public MemberHealth(NodeEnvironment environment) {
         this.environment = environment;
@@ -90,7 +107,10 @@ public final class MemberHealth {
         }
         Verdict before = verdict;
         verdict = judge(around, before);
-        report(before.troubles(), verdict.troubles());
+        report(before.troubles(), verdict.troubles(), around);
+        if (!verdict.refusal().equals(before.refusal())) {
+            refusals.accept(verdict.refusal());
+        }
         tickedNanos = environment.nanoTime().getAsLong();
     }
 
@@ -101,6 +121,8 @@ public final class MemberHealth {
             awaitedIndex = around.appliedIndex();
         }
         behind.look(activity.appliedIndex() < awaitedIndex ? awaitedIndex : 0);
+        boolean led = around.started() && around.leaderProblem().isEmpty();
+        uncommitted.look(led ? around.uncommittedIndex() : 0);
         unreached.look(around.unreachable());
         leaderless.look(!around.leaderProblem().isEmpty());
         indispensable.look(!around.othersSuffice());
@@ -125,12 +147,17 @@ public final class MemberHealth {
         }
         // A member that is paused misses responses, so it loses sight of the others now and then.
         boolean othersSufficed =
-                !before.troubles().isEmpty()
+                before.atFault()
                         && before.othersSuffice()
                         && indispensable.millis() < LostTime.RECOVERY_MILLIS;
         boolean othersSuffice = around.othersSuffice() || othersSufficed;
         if (othersSuffice) {
             slow.forEach(troubles::putIfAbsent);
+        }
+        if (troubles.isEmpty() && uncommitted.millis() >= STANDSTILL_MILLIS) {
+            troubles.put(
+                    Cause.COMMIT,
+                    "no majority has stored a write for " + time(uncommitted.millis()));
         }
         boolean heldUp =
                 stuck
@@ -143,7 +170,15 @@ public final class MemberHealth {
                 stuck,
                 heldUp,
                 othersSuffice,
-                leaderless.millis() >= UNREACHED_MILLIS_MAX ? around.leaderProblem() : "");
+                leaderless.millis() >= UNREACHED_MILLIS_MAX ? around.leaderProblem() : "",
+                around.othersSuffice() || !before.refusal().isEmpty() ? standstill(troubles) : "");
+    }
+
+    private String standstill(Map<Cause, String> troubles) {
+        if (disk.millis() >= STANDSTILL_MILLIS) {
+            return troubles.getOrDefault(Cause.DISK, "");
+        }
+        return apply.millis() >= STANDSTILL_MILLIS ? troubles.getOrDefault(Cause.APPLY, "") : "";
     }
 
     private Map<Cause, String> stuck() {
@@ -182,7 +217,7 @@ public final class MemberHealth {
         }
     }
 
-    private void report(Map<Cause, String> before, Map<Cause, String> now) {
+    private void report(Map<Cause, String> before, Map<Cause, String> now, Surroundings around) {
         now.forEach(
                 (cause, text) -> {
                     if (!before.containsKey(cause)) {
@@ -191,7 +226,10 @@ public final class MemberHealth {
                                         .fact("cause", cause.label()));
                     }
                 });
-        if (now.isEmpty() && !before.isEmpty()) {
+        if (!now.isEmpty()) {
+            toldOfTrouble = true;
+        } else if (toldOfTrouble && around.leaderProblem().isEmpty()) {
+            toldOfTrouble = false;
             log(LogLine.info("this member does its work again"));
         }
     }
@@ -208,9 +246,27 @@ public final class MemberHealth {
         return TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    /** Why this member should get no requests and should not lead; empty if it is well. */
+    /** Why this member should get no requests; empty if it is well. */
     public List<String> troubles() {
         return List.copyOf(verdict.troubles().values());
+    }
+
+    /** Whether it has a trouble of its own, so that it should not lead. */
+    public boolean isAtFault() {
+        return verdict.atFault();
+    }
+
+    /**
+     * Why this member refuses what needs its log; empty if it does not. That begins when it stands
+     * still while the others can go on, and ends with the operation that is stuck.
+     */
+    public String refusal() {
+        return verdict.refusal();
+    }
+
+    /** Sets who learns of each change of {@link #refusal}, on the watchdog thread. */
+    public void onRefusal(Consumer<String> listener) {
+        refusals = listener;
     }
 
     public boolean hasTrouble(Cause cause) {

@@ -8,10 +8,12 @@ package io.metastore.node.health;
  * @param othersSuffice whether a healthy majority is there without this member
  * @param unreachable whether the members that can connect to this one are too few for a majority
  * @param leaderProblem why this member cannot ask a leader; empty if it can
+ * @param uncommittedIndex the first entry of its log that is not committed; 0 if there is none
  */
 public record Surroundings(
         boolean started,
         long appliedIndex,
         boolean othersSuffice,
         boolean unreachable,
-        String leaderProblem) {}
+        String leaderProblem,
+        long uncommittedIndex) {}

@@ -89,11 +89,12 @@ public final class LeaseService {
         return caller.permitted(
                 request,
                 check -> check.writeLease(request.getID()),
-                () ->
-                        propose(
-                                Command.newBuilder().setLeaseKeepAlive(request),
-                                LeaseKeepAliveResponse.class,
-                                caller));
+                caller.unlessStuck(
+                        () ->
+                                propose(
+                                        Command.newBuilder().setLeaseKeepAlive(request),
+                                        LeaseKeepAliveResponse.class,
+                                        caller)));
     }
 
     public CompletionStage<LeaseTimeToLiveResponse> timeToLive(

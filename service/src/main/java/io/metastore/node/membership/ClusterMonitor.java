@@ -5,6 +5,7 @@ import io.metastore.api.etcdserverpb.Member;
 import io.metastore.events.ClusterEvents;
 import io.metastore.events.Moment;
 import io.metastore.events.Observation;
+import io.metastore.node.health.MemberHealth;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.runtime.NodeEnvironment;
 import java.time.Instant;
@@ -23,6 +24,7 @@ final class ClusterMonitor {
 
     private final ClusterView cluster;
     private final PeerHealth health;
+    private final MemberHealth ownHealth;
     private final Leadership leadership;
     private final Supplier<List<AlarmMember>> alarms;
     private final NodeEnvironment environment;
@@ -31,11 +33,13 @@ final class ClusterMonitor {
     ClusterMonitor(
             ClusterView cluster,
             PeerHealth health,
+            MemberHealth ownHealth,
             Leadership leadership,
             Supplier<List<AlarmMember>> alarms,
             NodeEnvironment environment) {
         this.cluster = cluster;
         this.health = health;
+        this.ownHealth = ownHealth;
         this.leadership = leadership;
         this.alarms = alarms;
         this.environment = environment;
@@ -47,6 +51,7 @@ final class ClusterMonitor {
                 new Observation(
                         cluster.self(),
                         cluster.isCurrent(),
+                        ownHealth.isAtFault(),
                         cluster.members(),
                         new Observation.Leader(leader.memberId(), leader.term()),
                         entriesBehind(),

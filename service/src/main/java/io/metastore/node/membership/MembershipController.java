@@ -15,6 +15,7 @@ import io.metastore.peer.PromotionCheckResponse;
 import io.metastore.peer.RaftMembershipResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.Peer;
+import io.metastore.raft.Role;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -91,13 +92,20 @@ public final class MembershipController {
             Supplier<List<AlarmMember>> alarms,
             LongFunction<CompletionStage<?>> clearCorrupt) {
         ClusterMonitor monitor =
-                new ClusterMonitor(cluster, health, leadership, alarms, environment);
+                new ClusterMonitor(cluster, health, ownHealth, leadership, alarms, environment);
         CorruptMembers corrupt =
                 new CorruptMembers(cluster, health, leadership, this::moveTo, clearCorrupt);
         environment.watchdog().every(PeerHealth.TICK_MILLIS, health::tick);
         environment.watchdog().every(MemberHealth.TICK_MILLIS, stepAside::tick);
         timer.every(RemovalDetector.TICK_MILLIS, removal::tick);
-        timer.every(ClusterMonitor.TICK_MILLIS, monitor::tick);
+        timer.every(
+                ClusterMonitor.TICK_MILLIS,
+                () -> {
+                    // A member that has closed its connections cannot tell who is unreachable.
+                    if (!stopping || consensus.status().role() != Role.STOPPED) {
+                        monitor.tick();
+                    }
+                });
         published.thenRun(
                 () -> {
                     cluster.becameCurrent();

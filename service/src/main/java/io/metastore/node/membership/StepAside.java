@@ -8,6 +8,7 @@ import io.metastore.node.replication.Leadership;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.raft.Activity;
 import io.metastore.raft.Consensus;
+import io.metastore.raft.ConsensusStatus;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -80,8 +81,9 @@ public final class StepAside {
                         peers.highestAppliedIndex(),
                         successor.isPresent(),
                         isUnreachable(),
-                        leaderProblem()));
-        boolean troubled = !health.troubles().isEmpty();
+                        leaderProblem(),
+                        uncommittedIndex()));
+        boolean troubled = health.isAtFault();
         if (!troubled || !activity.leads()) {
             leaving = false;
             consensus.standAside(troubled && successor.isPresent());
@@ -150,6 +152,15 @@ public final class StepAside {
         long reaching =
                 responding.stream().filter(id -> !peers.failsToReach(id, cluster.self())).count();
         return isMajority(responding.size()) && !isMajority(reaching + 1);
+    }
+
+    /** The log of a member that is stuck is not asked, because it might not answer. */
+    private long uncommittedIndex() {
+        if (health.isStuck()) {
+            return 0;
+        }
+        ConsensusStatus log = consensus.status();
+        return log.lastLogIndex() > log.committedIndex() ? log.committedIndex() + 1 : 0;
     }
 
     private String leaderProblem() {

@@ -41,6 +41,11 @@ public final class LinearizableReads {
     private List<WaitingRead> waiting = new ArrayList<>();
     private boolean inFlight;
 
+    /** The reads of the barrier in progress. */
+    private List<WaitingRead> asked = List.of();
+
+    private volatile @Nullable RuntimeException refusal;
+
     /** Reads in {@link #waiting} and those of the barrier in progress. */
     private int unanswered;
 
@@ -67,12 +72,36 @@ public final class LinearizableReads {
     }
 
     /**
+     * Fails the reads that wait and those that come, because no barrier would end.
+     *
+     * @param reason null to let reads wait again
+     */
+    public void refuseWith(@Nullable RuntimeException reason) {
+        List<WaitingRead> all = new ArrayList<>();
+        synchronized (lock) {
+            if (refusal == null) {
+                all.addAll(asked);
+                all.addAll(waiting);
+            }
+            refusal = reason;
+        }
+        if (reason != null) {
+            // They count as unanswered until their barrier ends.
+            Deliveries deliveries = new Deliveries();
+            for (WaitingRead read : all) {
+                deliveries.add(read.executor(), () -> read.answer().completeExceptionally(reason));
+            }
+            deliveries.flush();
+        }
+    }
+
+    /**
      * Completes when the applied state contains every write that was acknowledged before this call.
      * If that is known already, the stage is complete on return; otherwise it completes on the
      * executor.
      */
     public CompletionStage<Void> linearizable(Executor executor) {
-        if (leadership.isSelf() && consensus.answersAlone()) {
+        if (refusal == null && leadership.isSelf() && consensus.answersAlone()) {
             return CompletableFuture.completedFuture(null);
         }
         WaitingRead read =
@@ -82,6 +111,10 @@ public final class LinearizableReads {
                         timer.nanoTime(),
                         leadership.leader().term());
         synchronized (lock) {
+            RuntimeException refused = refusal;
+            if (refused != null) {
+                return CompletableFuture.failedFuture(refused);
+            }
             if (unanswered >= waitingMax) {
                 return CompletableFuture.failedFuture(EtcdError.TOO_MANY_REQUESTS.exception());
             }
@@ -110,11 +143,11 @@ public final class LinearizableReads {
     }
 
     /**
-     * The same while there is a leader. Without one, it completes at once, for those who need an
-     * answer to find out what is wrong.
+     * The same while there is a leader and reads are not refused. Otherwise it completes at once,
+     * for those who need an answer to find out what is wrong.
      */
     public CompletionStage<Void> latest(Executor executor) {
-        return leadership.isKnown()
+        return leadership.isKnown() && refusal == null
                 ? linearizable(executor)
                 : CompletableFuture.completedFuture(null);
     }
@@ -175,6 +208,7 @@ public final class LinearizableReads {
             group = takeWaiting();
             group.addAll(0, again);
             inFlight = !group.isEmpty();
+            asked = group;
         }
         if (!group.isEmpty()) {
             ask(group);

@@ -46,6 +46,7 @@ public final class Proposals {
     private final EntriesInFlight inFlight;
     private boolean gathering;
     private boolean stopped;
+    private boolean givingUp;
 
     /** Responses of the entries that are being applied. Apply thread only. */
     private final Deliveries deliveries = new Deliveries();
@@ -213,7 +214,9 @@ public final class Proposals {
     public void tick() {
         List<PendingCommand> expired = new ArrayList<>();
         synchronized (lock) {
-            long oldest = nanoTime.getAsLong() - limits.timeoutMillis() * 1_000_000;
+            long oldest =
+                    nanoTime.getAsLong() - (givingUp ? 0 : limits.timeoutMillis() * 1_000_000);
+            givingUp = false;
             inFlight.expire(oldest, expired);
             queue.expire(oldest, expired);
         }
@@ -225,6 +228,13 @@ public final class Proposals {
             resend(false);
         }
         sendWaiting();
+    }
+
+    /** Lets the commands that wait time out at the next tick, because no response will come. */
+    public void giveUp() {
+        synchronized (lock) {
+            givingUp = true;
+        }
     }
 
     /** Fails all waiting commands and rejects new ones. */

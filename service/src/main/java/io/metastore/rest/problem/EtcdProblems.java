@@ -20,6 +20,7 @@ public final class EtcdProblems {
                 switch (rejection.reason()) {
                     case RECOVERING -> ProblemCode.RECOVERING;
                     case CORRUPT -> ProblemCode.CORRUPT;
+                    case STUCK -> ProblemCode.STUCK;
                 };
         return of(code, String.valueOf(rejection.getMessage()), NOT_APPLIED);
     }
@@ -32,7 +33,7 @@ public final class EtcdProblems {
         Problem problem =
                 Problem.of(code, detail).with(json -> json.writeStringField("outcome", outcome));
         return switch (code) {
-            case TOO_MANY_REQUESTS, NO_LEADER, RECOVERING, LEARNER, STANDBY, DRAINING ->
+            case TOO_MANY_REQUESTS, NO_LEADER, RECOVERING, LEARNER, STANDBY, DRAINING, STUCK ->
                     problem.withHeader(RETRY_AFTER, "1");
             case CORRUPT -> problem.withHeader(RETRY_AFTER, "60");
             default -> problem;

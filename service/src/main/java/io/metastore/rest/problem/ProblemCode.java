@@ -91,6 +91,11 @@ public enum ProblemCode {
             "This cluster is a standby",
             "Send the request to the primary, which the detail names. A standby serves events and reads with serializable=true."),
     DRAINING(503, "This member is stopping", "Send the request to another member."),
+    STUCK(
+            503,
+            "This member is stuck",
+            "Send the request to another member. This one serves its status, top and reads with"
+                    + " serializable=true."),
     CORRUPT(
             503,
             "The data of the members differ",

@@ -16,6 +16,7 @@ import io.metastore.node.replication.Leadership.Leader;
 import io.metastore.peer.LeaderFitness;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Activity;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -311,9 +312,85 @@ final class StepAsideTest {
 
         for (int i = 0; i < 60; i++) {
             blocked.tick(
-                    0, new Activity(true, 0, 0, 0), new Surroundings(true, 0, false, false, ""));
+                    0, new Activity(true, 0, 0, 0), new Surroundings(true, 0, false, false, "", 0));
         }
 
         assertThat(blocked.troubles()).containsExactly("its timer has been blocked for 4 s");
+    }
+
+    @Test
+    void a_member_that_stands_still_refuses_requests_until_the_write_ends() {
+        List<String> told = new ArrayList<>();
+        health.onRefusal(told::add);
+        disk = 7;
+        run(3000);
+        assertThat(health.refusal()).isEmpty();
+
+        run(TICK);
+        others.get(2L).setLeaderFitness(LeaderFitness.HELD_UP);
+        run(10_000);
+        assertThat(health.refusal()).isEqualTo("its disk has not finished a write for 13 s");
+
+        disk = 8;
+        run(TICK);
+        assertThat(told).startsWith("its disk has not finished a write for 3 s").endsWith("");
+    }
+
+    @Test
+    void a_member_that_is_slow_or_behind_refuses_nothing() {
+        List<String> told = new ArrayList<>();
+        health.onRefusal(told::add);
+
+        run(
+                60_000,
+                now -> {
+                    others.values().forEach(other -> other.setAppliedIndex(now));
+                    disk = 1 + now / 2900;
+                    apply = disk;
+                    applied++;
+                });
+
+        assertThat(health.troubles()).isNotEmpty();
+        assertThat(told).isEmpty();
+    }
+
+    @Test
+    void nobody_refuses_while_all_members_apply_a_huge_entry() {
+        others.values().forEach(other -> other.setLeaderFitness(LeaderFitness.HELD_UP));
+        apply = 7;
+
+        run(60_000, now -> assertThat(health.refusal()).isEmpty());
+    }
+
+    @Test
+    void a_leader_whose_writes_no_majority_stores_is_not_ready_but_stays() {
+        consensus.uncommitted = 5;
+        run(14_100);
+
+        assertThat(health.troubles()).containsExactly("no majority has stored a write for 14 s");
+        assertThat(health.isHeldUp()).isFalse();
+        assertThat(health.refusal()).isEmpty();
+        assertThat(consensus.successors).isEmpty();
+        assertThat(consensus.aside).isFalse();
+
+        fixture.leadership.set(new Leader(0, 1, false));
+        run(5000);
+        assertThat(log())
+                .containsExactly(
+                        "this member is not ready: no majority has stored a write for 3 s");
+
+        fixture.leadership.set(new Leader(1, 2, true));
+        consensus.uncommitted = 0;
+        run(TICK);
+        assertThat(log()).endsWith("this member does its work again");
+    }
+
+    @Test
+    void a_long_queue_of_writes_is_no_trouble_while_it_moves() {
+        consensus.uncommitted = 100_000;
+
+        run(60_000, now -> consensus.committedIndex = now / 2900);
+
+        assertThat(log()).isEmpty();
     }
 }

@@ -49,6 +49,26 @@ final class LinearizableReadsTest {
     }
 
     @Test
+    void a_refusal_ends_the_reads_that_wait_and_lets_operators_sign_in() {
+        var stuck = new IllegalStateException("stuck");
+        var asked = read();
+        var queued = read();
+
+        reads.refuseWith(stuck);
+
+        assertThat(List.of(asked, queued, read()))
+                .allMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(reads.latest(eventLoop).toCompletableFuture()).isCompleted();
+
+        reads.refuseWith(null);
+        var later = read();
+        consensus.barrier().complete(9L);
+        assertThat(later).isNotDone();
+        consensus.barrier().complete(9L);
+        assertThat(later).isCompleted();
+    }
+
+    @Test
     void a_trace_shows_the_wait_for_the_barrier() {
         List<String> phases = new ArrayList<>();
         var read =

@@ -191,6 +191,20 @@ final class ProposalsTest {
     }
 
     @Test
+    void giving_up_ends_only_the_commands_that_wait() {
+        CompletableFuture<Message> waiting = put("a");
+        nowNanos += 1;
+        proposals.giveUp();
+        proposals.tick();
+        CompletableFuture<Message> later = put("b");
+        nowNanos += 1;
+        proposals.tick();
+
+        assertThat(error(waiting)).isEqualTo(EtcdError.TIMEOUT);
+        assertThat(later).isNotDone();
+    }
+
+    @Test
     void too_large_and_too_many_are_refused() {
         assertThat(error(put("x".repeat(200)))).isEqualTo(EtcdError.REQUEST_TOO_LARGE);
         for (int i = 0; i < LIMITS.entriesInFlightMax() + LIMITS.queuedCommandsMax(); i++) {
