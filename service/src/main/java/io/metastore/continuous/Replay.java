@@ -155,9 +155,14 @@ public final class Replay implements StateSource {
                             && !previous.sha256().equals(header.getPreviousSha256()))) {
                 throw location.damage(name, "does not belong to the segment before it");
             }
+            // The clock may have been set back since an earlier chapter.
+            long endMillis =
+                    point.timeMillis() > 0 && header.getNumber() < point.chapter().getChapter()
+                            ? Long.MAX_VALUE
+                            : point.timeMillis();
             try {
                 more =
-                        next.steps().stream().allMatch(step -> step(step, batches))
+                        next.steps().stream().allMatch(step -> step(step, endMillis, batches))
                                 && (point.timeMillis() > 0
                                         || header.getPosition().getRevision() < point.revision());
             } catch (IllegalArgumentException | EtcdException e) {
@@ -174,7 +179,7 @@ public final class Replay implements StateSource {
     }
 
     /** Returns false at the point. A revision includes its first mark, with leases and users. */
-    private boolean step(Changes step, Batches batches) {
+    private boolean step(Changes step, long endMillis, Batches batches) {
         long revision = step.getRevision();
         if (revision > point.revision()) {
             return false;
@@ -197,7 +202,7 @@ public final class Replay implements StateSource {
                         point.revision() - base.getRevision());
         return step.getTimeMillis() == 0
                 || revision < point.revision()
-                || step.getTimeMillis() < point.timeMillis();
+                || step.getTimeMillis() < endMillis;
     }
 
     /** The revisions since the last mark get the second of this one, unless that is too vague. */

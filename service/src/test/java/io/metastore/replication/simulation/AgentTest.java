@@ -97,6 +97,18 @@ class AgentTest {
     }
 
     @Test
+    void a_replay_does_not_stop_at_a_mark_from_before_the_clock_was_set_back() throws IOException {
+        stage.settings = new AgentSettings(Duration.ofSeconds(5), Duration.ofDays(1), Duration.ofDays(7), 1 << 30);
+        start();
+        agent.machine.aheadMillis = 60 * MINUTE;
+        world.sleep(10 * SECOND);
+        agent.machine.aheadMillis = 0;
+        world.sleep(10 * SECOND);
+        source.changeUsers();
+        stage.assertBackedUp(20 * SECOND);
+    }
+
+    @Test
     void a_mark_in_the_future_is_not_ready() {
         agent.machine.aheadMillis = 30 * DAY;
         start();
