@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """Makes the base of the images from the machine's own JDK, without any registry.
 
-usage: base_image.py TARGET.tar
+usage: base_image.py TARGET.tar [PROGRAM...]
 
 The image holds a Java runtime, the C and C++ libraries it needs, and nothing else: no shell, so that
-whatever needs one does not start. JAVA_HOME names the JDK; by default the one of `java` is taken."""
+whatever needs one does not start. JAVA_HOME names the JDK; by default the one of `java` is taken.
+Each PROGRAM of the machine is added."""
 import os
 import pathlib
 import re
@@ -57,13 +58,13 @@ def needed_libraries(binaries):
     return {path for path in found if f"/{JAVA}/" not in path}
 
 
-def fill(root, home):
+def fill(root, home, programs):
     runtime = root / JAVA
     runtime.parent.mkdir(parents=True)
     link_runtime(home, runtime)
     unpacked = [find_library(name) for name in UNPACKED_NEEDS]
-    binaries = [runtime / "bin/java", *runtime.glob("lib/**/*.so"), *unpacked]
-    for library in needed_libraries(binaries) | set(unpacked):
+    binaries = [runtime / "bin/java", *runtime.glob("lib/**/*.so"), *unpacked, *programs]
+    for library in needed_libraries(binaries) | set(unpacked) | set(programs):
         copy = root / library.lstrip("/")
         copy.parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(library, copy)
@@ -74,15 +75,15 @@ def fill(root, home):
     (root / "tmp").chmod(0o1777)
 
 
-def main(target):
+def main(target, programs):
     with tempfile.TemporaryDirectory() as directory:
         root = pathlib.Path(directory)
-        fill(root, java_home())
+        fill(root, java_home(), [shutil.which(name) for name in programs])
         root.chmod(0o755)
         archive.write(target, NAME, root, env=["PATH=/usr/bin:/bin:/opt/java/bin", "JAVA_HOME=/opt/java"])
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 2:
+    if len(sys.argv) < 2:
         sys.exit(__doc__)
-    main(sys.argv[1])
+    main(sys.argv[1], sys.argv[2:])
