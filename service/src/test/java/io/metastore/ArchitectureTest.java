@@ -94,9 +94,9 @@ final class ArchitectureTest {
                     .definedBy("io.metastore.s3..")
                     .layer("bbolt")
                     .definedBy("io.metastore.bbolt..")
-                    .layer("replication")
-                    .definedBy("io.metastore.replication..")
-                    .whereLayer("replication")
+                    .layer("copy")
+                    .definedBy("io.metastore.copy..")
+                    .whereLayer("copy")
                     .mayOnlyBeAccessedByLayers("cli")
                     .whereLayer("app")
                     .mayOnlyBeAccessedByLayers("cli")
@@ -148,7 +148,7 @@ final class ArchitectureTest {
                     .mayOnlyBeAccessedByLayers(
                             "node", "apply", "backup", "datadir", "migration", "continuous")
                     .whereLayer("standby")
-                    .mayOnlyBeAccessedByLayers("node", "apply", "datadir", "replication")
+                    .mayOnlyBeAccessedByLayers("node", "apply", "datadir", "copy")
                     .whereLayer("level")
                     .mayOnlyBeAccessedByLayers(
                             "cli", "app", "node", "apply", "member", "datadir", "raft.jraft")
@@ -178,21 +178,15 @@ final class ArchitectureTest {
                             "backup",
                             "cli",
                             "continuous",
-                            "replication",
+                            "copy",
                             "s3")
                     .whereLayer("datadir")
                     .mayOnlyBeAccessedByLayers("app", "cli")
                     .whereLayer("backup")
                     .mayOnlyBeAccessedByLayers(
-                            "node",
-                            "cli",
-                            "app",
-                            "datadir",
-                            "migration",
-                            "continuous",
-                            "replication")
+                            "node", "cli", "app", "datadir", "migration", "continuous", "copy")
                     .whereLayer("continuous")
-                    .mayOnlyBeAccessedByLayers("cli", "replication")
+                    .mayOnlyBeAccessedByLayers("cli", "copy")
                     .whereLayer("migration")
                     .mayOnlyBeAccessedByLayers("datadir", "cli")
                     .whereLayer("etcdwal")
@@ -471,7 +465,7 @@ final class ArchitectureTest {
                     .definedBy("io.metastore.node.state")
                     .layer("access")
                     .definedBy("io.metastore.node.access")
-                    .layer("replication")
+                    .layer("copy")
                     .definedBy("io.metastore.node.replication")
                     .layer("disk")
                     .definedBy("io.metastore.node.disk")
@@ -522,7 +516,7 @@ final class ArchitectureTest {
                             "raftkv",
                             "remote",
                             "top")
-                    .whereLayer("replication")
+                    .whereLayer("copy")
                     .mayOnlyBeAccessedByLayers(
                             "node",
                             "admission",
@@ -535,7 +529,7 @@ final class ArchitectureTest {
                             "remote",
                             "state")
                     .whereLayer("disk")
-                    .mayOnlyBeAccessedByLayers("node", "admission", "maintenance", "replication");
+                    .mayOnlyBeAccessedByLayers("node", "admission", "maintenance", "copy");
 
     /** Whole folders, such as {@code node} with all its packages. */
     @ArchTest

@@ -2,9 +2,9 @@ package io.metastore.cli.tool.agent;
 
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolUsageException;
-import io.metastore.replication.AgentLog;
-import io.metastore.replication.Health;
-import io.metastore.replication.Site;
+import io.metastore.copy.AgentLog;
+import io.metastore.copy.Health;
+import io.metastore.copy.Site;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -5,9 +5,9 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.connection.Connection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
-import io.metastore.replication.Dialer;
-import io.metastore.replication.Site;
-import io.metastore.replication.SystemHost;
+import io.metastore.copy.Dialer;
+import io.metastore.copy.Site;
+import io.metastore.copy.SystemHost;
 import java.util.List;
 import java.util.regex.Pattern;
 

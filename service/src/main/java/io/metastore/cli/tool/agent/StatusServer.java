@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
-import io.metastore.replication.Health;
+import io.metastore.copy.Health;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.net.InetSocketAddress;

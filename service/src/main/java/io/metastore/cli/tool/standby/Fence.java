@@ -1,8 +1,8 @@
 package io.metastore.cli.tool.standby;
 
 import io.metastore.api.admin.StandbyStatusResponse;
-import io.metastore.replication.feed.FeedBreak;
-import io.metastore.replication.follower.LastChanges;
+import io.metastore.copy.feed.FeedBreak;
+import io.metastore.copy.follower.LastChanges;
 import java.io.IOException;
 import java.util.List;
 

@@ -3,9 +3,9 @@ package io.metastore.cli.tool.standby;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyStatusResponse;
-import io.metastore.replication.Site;
-import io.metastore.replication.feed.FeedBreak;
-import io.metastore.replication.follower.LastChanges;
+import io.metastore.copy.Site;
+import io.metastore.copy.feed.FeedBreak;
+import io.metastore.copy.follower.LastChanges;
 import java.io.IOException;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.metastore.cli.tool.standby;
 
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
-import io.metastore.replication.Site;
+import io.metastore.copy.Site;
 import java.util.List;
 
 /**

@@ -5,7 +5,7 @@ import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.cli.tool.JsonText;
-import io.metastore.replication.follower.FollowerStatus;
+import io.metastore.copy.follower.FollowerStatus;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;

@@ -13,7 +13,7 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.WorkDirectory;
-import io.metastore.replication.Site;
+import io.metastore.copy.Site;
 import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;

@@ -1,0 +1,66 @@
+package io.metastore.copy;
+
+import io.metastore.log.ControlCharacters;
+import io.metastore.text.Reasons;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/** The log of a command that keeps running. Any thread. */
+public final class AgentLog {
+    private static final long REPEAT_MILLIS = 60_000;
+
+    private final Host host;
+    private final Consumer<String> lines;
+    private final AtomicLong failures = new AtomicLong();
+    private final Set<String> logged = new HashSet<>();
+    private long loggedSinceMillis;
+
+    public AgentLog(Host host, Consumer<String> lines) {
+        this.host = host;
+        this.lines = lines;
+        this.loggedSinceMillis = host.steadyMillis();
+    }
+
+    public void log(String message) {
+        Instant now = Instant.ofEpochSecond(host.wallMillis() / 1000);
+        lines.accept(now + " " + ControlCharacters.escaped(message));
+    }
+
+    /**
+     * Something failed that is tried again. The same failure is logged once a minute.
+     *
+     * @throws CancellationException if that is the failure
+     */
+    public synchronized void failed(String doing, Exception failure) {
+        if (failure instanceof CancellationException cancelled) {
+            throw cancelled;
+        }
+        failures.incrementAndGet();
+        String message = "cannot %s: %s".formatted(doing, reason(failure));
+        if (host.steadyMillis() - loggedSinceMillis > REPEAT_MILLIS) {
+            logged.clear();
+            loggedSinceMillis = host.steadyMillis();
+        }
+        if (logged.add(message)) {
+            log(message);
+        }
+    }
+
+    public static String reason(Exception failure) {
+        Throwable cause = failure instanceof UncheckedIOException ? failure.getCause() : failure;
+        return cause instanceof IOException file
+                ? Reasons.of(file)
+                : Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    }
+
+    public long failures() {
+        return failures.get();
+    }
+}

@@ -1,0 +1,37 @@
+package io.metastore.copy;
+
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+
+/** Lets threads wait for a condition that others change. Any thread. */
+public final class Signal {
+    private final Host host;
+    private final AtomicReference<CompletableFuture<Boolean>> next =
+            new AtomicReference<>(new CompletableFuture<>());
+
+    public Signal(Host host) {
+        this.host = host;
+    }
+
+    /** A condition may have changed. */
+    public void raise() {
+        Objects.requireNonNull(next.getAndSet(new CompletableFuture<>())).complete(true);
+    }
+
+    /** Returns whether the condition has become true in time. */
+    public boolean await(BooleanSupplier condition, long millis) {
+        for (long end = host.steadyMillis() + millis; ; ) {
+            CompletableFuture<Boolean> raised = Objects.requireNonNull(next.get());
+            if (condition.getAsBoolean()) {
+                return true;
+            }
+            long rest = end - host.steadyMillis();
+            if (rest <= 0) {
+                return false;
+            }
+            var unused = host.await(raised, rest);
+        }
+    }
+}

@@ -1,0 +1,135 @@
+package io.metastore.copy;
+
+import com.google.protobuf.ByteString;
+import io.metastore.disk.DirectoryTree;
+import io.metastore.text.ExplainedFailure;
+import io.metastore.text.Reasons;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps what has been read from a cluster until it can be passed on: a little in memory, the rest
+ * on the local disk. When it is full, the feed waits, and the cluster's history has to bridge the
+ * time. One thread adds, and another one takes.
+ *
+ * @param <T> describes an item
+ */
+public final class Spool<T> implements AutoCloseable {
+    private static final long MEMORY_BYTES = 1 << 20;
+
+    /** Each item counts as at least this, which also limits their number. */
+    private static final long ITEM_BYTES_MIN = 16 * 1024;
+
+    /**
+     * Something that waits.
+     *
+     * @param content null if it is in the file
+     */
+    public record Item<T>(T label, long bytes, Path file, @Nullable ByteString content) {
+        public InputStream open() throws IOException {
+            return content == null ? Files.newInputStream(file) : content.newInput();
+        }
+    }
+
+    private final Host host;
+    private final Path directory;
+    private final long bytesMax;
+    private final AtomicLong gauge;
+    private final Signal signal;
+    private final Deque<Item<T>> items = new ConcurrentLinkedDeque<>();
+    private final AtomicLong bytes = new AtomicLong();
+    private long added;
+    private volatile boolean closed;
+
+    /**
+     * @param gauge shows its size
+     */
+    public Spool(Host host, Path work, long bytesMax, AtomicLong gauge) throws IOException {
+        this.host = host;
+        this.directory = Files.createTempDirectory(work, "spool");
+        this.bytesMax = bytesMax;
+        this.gauge = gauge;
+        this.signal = new Signal(host);
+    }
+
+    public void add(T label, ByteString content) {
+        long size = Math.max(ITEM_BYTES_MIN, content.size());
+        Path file = directory.resolve(Long.toString(++added));
+        // An empty spool takes anything, so that a full disk does not stop the feed.
+        boolean kept = items.isEmpty() || bytes.get() + size <= MEMORY_BYTES;
+        if (!kept) {
+            try (OutputStream out = host.create(file)) {
+                content.writeTo(out);
+            } catch (IOException e) {
+                var unused = file.toFile().delete();
+                throw noRoom(directory, e);
+            }
+        }
+        grow(size);
+        items.add(new Item<>(label, size, file, kept ? content : null));
+        signal.raise();
+    }
+
+    /** Explains why a temporary file cannot be written. */
+    public static ExplainedFailure noRoom(Path directory, IOException cause) {
+        return new ExplainedFailure(
+                "cannot write to %s: %s; free that disk, or name another one with --work-dir"
+                        .formatted(directory, Reasons.of(cause)),
+                cause);
+    }
+
+    private void grow(long size) {
+        long now = bytes.addAndGet(size);
+        if (!closed) {
+            gauge.set(now);
+        }
+    }
+
+    public boolean isFull() {
+        return bytes.get() >= bytesMax;
+    }
+
+    /** Whether so little waits that the next item would stay in memory. */
+    public boolean isShort() {
+        return bytes.get() < MEMORY_BYTES / 2;
+    }
+
+    /** The oldest item, which stays until it is removed; null if there is none in time. */
+    public @Nullable Item<T> first(long millis) {
+        var unused = signal.await(() -> !items.isEmpty(), millis);
+        return items.peek();
+    }
+
+    public void removeFirst() {
+        Item<T> first = items.remove();
+        if (first.content() == null) {
+            var unused = first.file().toFile().delete();
+        }
+        grow(-first.bytes());
+        signal.raise();
+    }
+
+    /** Returns whether it has become empty in time. */
+    public boolean awaitEmpty(long millis) {
+        return signal.await(items::isEmpty, millis);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        gauge.set(0);
+        try {
+            DirectoryTree.delete(directory);
+        } catch (IOException | UncheckedIOException stillInUse) {
+            // The rest goes with the work directory.
+        }
+    }
+}

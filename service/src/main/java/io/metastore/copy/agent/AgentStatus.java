@@ -1,0 +1,176 @@
+package io.metastore.copy.agent;
+
+import io.metastore.copy.Age;
+import io.metastore.copy.AgentLog;
+import io.metastore.copy.Health;
+import io.metastore.copy.Host;
+import io.metastore.feed.Base;
+import io.metastore.feed.SegmentHeader;
+import io.metastore.log.ControlCharacters;
+import io.metastore.text.ByteSize;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** What an agent tells the world: its log, its metrics and whether it is ready. Any thread. */
+public final class AgentStatus implements Health {
+    /** Beyond three intervals, or three audits. */
+    private static final long READY_MARGIN_MILLIS = 10_000;
+
+    /**
+     * What the last look at the location has found.
+     *
+     * @param base the one that was looked at
+     * @param damage empty if there is none
+     * @param failure why the location could not be read; empty if it could
+     */
+    private record Finding(Base base, String damage, String failure, long steadyMillis) {}
+
+    final AtomicLong spoolBytes = new AtomicLong();
+    final AtomicLong gaps = new AtomicLong();
+    final AtomicLong timelines = new AtomicLong();
+    final AgentLog log;
+    volatile boolean writing;
+
+    private final Host host;
+    private final AgentSettings settings;
+    private final Age age;
+    private volatile SegmentHeader newest = SegmentHeader.getDefaultInstance();
+    private volatile @Nullable Finding finding;
+
+    public AgentStatus(Host host, AgentLog log, AgentSettings settings) {
+        this.host = host;
+        this.log = log;
+        this.settings = settings;
+        this.age = new Age(host);
+    }
+
+    /** The location has this segment. */
+    void stored(SegmentHeader header) {
+        if (!header.hasBase()) {
+            return;
+        }
+        Base base = header.getBase();
+        if (!base.equals(newest.getBase())) {
+            log.log(
+                    "can restore timeline %d from the base at revision %d (%s)"
+                            .formatted(
+                                    header.getTimeline(),
+                                    base.getRevision(),
+                                    ByteSize.text(base.getBytes())));
+        }
+        newest = header;
+        if (!isDamaged(base)) {
+            long users = header.getUsersUntilMillis();
+            age.reached(users == 0 ? header.getLastMark().getTimeMillis() : users);
+        }
+    }
+
+    /** The last segment with a base. */
+    SegmentHeader newest() {
+        return newest;
+    }
+
+    void audited(Base base, String damage, String failure) {
+        // Damage stays until another base makes it harmless.
+        Finding last = finding;
+        boolean known = last != null && isDamaged(base);
+        if (!known && !damage.isEmpty()) {
+            log.log(damage + "; a new base is needed");
+        }
+        finding =
+                new Finding(
+                        base,
+                        last != null && known ? last.damage() : damage,
+                        failure,
+                        host.steadyMillis());
+    }
+
+    boolean isDamaged(Base base) {
+        Finding last = finding;
+        return last != null && last.base().equals(base) && !last.damage().isEmpty();
+    }
+
+    /** Why the newest point may not be restorable; empty if it is. */
+    private String obstacle() {
+        Finding last = finding;
+        if (last == null || !newest.hasBase()) {
+            return "nothing can be restored yet";
+        }
+        if (isDamaged(newest.getBase())) {
+            return "damaged: " + last.damage();
+        }
+        if (!last.failure().isEmpty()) {
+            return "the location cannot be read: " + last.failure();
+        }
+        long silentMillis = host.steadyMillis() - last.steadyMillis();
+        return silentMillis > 3 * settings.auditMillis() + READY_MARGIN_MILLIS
+                ? "the location has not responded for %d s".formatted(silentMillis / 1000)
+                : "";
+    }
+
+    @Override
+    public boolean isReady() {
+        return obstacle().isEmpty()
+                && age.millis() <= 3 * settings.interval().toMillis() + READY_MARGIN_MILLIS;
+    }
+
+    @Override
+    public String readiness() {
+        String obstacle = obstacle();
+        return obstacle.isEmpty()
+                ? "%s: the newest point that can be restored%s is %s\n"
+                        .formatted(
+                                isReady() ? "ok" : "behind",
+                                newest.getUsersUntilMillis() == 0 ? "" : " with its users",
+                                age.text("old"))
+                : ControlCharacters.escaped(obstacle) + "\n";
+    }
+
+    @Override
+    public String metrics() {
+        SegmentHeader last =
+                isDamaged(newest.getBase()) ? SegmentHeader.getDefaultInstance() : newest;
+        return metric(
+                        "restorable_age_seconds",
+                        age.millis() / 1e3,
+                        "Age of the newest point that can be restored; without one, of the agent.")
+                + metric(
+                        "restorable_timestamp_seconds",
+                        last.getLastMark().getTimeMillis() / 1e3,
+                        "Time of that point; 0 without one.")
+                + metric(
+                        "restorable_revision",
+                        last.getPosition().getRevision(),
+                        "Revision of that point.")
+                + metric(
+                        "base_timestamp_seconds",
+                        last.getBase().getTimeMillis() / 1e3,
+                        "Time of the newest base.")
+                + metric(
+                        "base_every_seconds",
+                        settings.baseEvery().toSeconds(),
+                        "The setting --base-every.")
+                + metric(
+                        "interval_seconds",
+                        settings.interval().toMillis() / 1e3,
+                        "The setting --interval.")
+                + metric("ready", isReady() ? 1 : 0, "1 while /readyz passes.")
+                + metric(
+                        "writing",
+                        writing ? 1 : 0,
+                        "1 if this agent writes, 0 if another one does.")
+                + metric(
+                        "spool_bytes",
+                        spoolBytes,
+                        "Size of the segments that wait for the location.")
+                + metric("spool_limit_bytes", settings.spoolBytes(), "The setting --spool-bytes.")
+                + metric("gaps_total", gaps, "Times that revisions were missed.")
+                + metric(
+                        "timelines_total", timelines, "Times that the cluster had another history.")
+                + metric("failures_total", log.failures(), "Failures that were tried again.");
+    }
+
+    private static String metric(String name, Number value, String help) {
+        return Health.metric("metastore_backup_" + name, value, help);
+    }
+}

@@ -1,0 +1,326 @@
+package io.metastore.copy.agent;
+
+import io.metastore.continuous.Audit;
+import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Location;
+import io.metastore.continuous.LocationException;
+import io.metastore.continuous.Segment;
+import io.metastore.continuous.SegmentWriter;
+import io.metastore.copy.AgentLog;
+import io.metastore.copy.Host;
+import io.metastore.copy.Signal;
+import io.metastore.copy.Site;
+import io.metastore.copy.feed.Feed;
+import io.metastore.copy.feed.FeedBreak;
+import io.metastore.feed.Base;
+import io.metastore.feed.Changes;
+import io.metastore.feed.Position;
+import io.metastore.feed.SegmentHeader;
+import io.metastore.feed.SegmentHeaderOrBuilder;
+import io.metastore.text.ExplainedFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Keeps the feed of a cluster in a location. It has no state of its own: after a kill, or when
+ * another agent was faster, it goes on from the newest segment. One thread runs it, any may stop
+ * it.
+ */
+public final class BackupAgent {
+    /** How long a stopping agent tries to store what it has. */
+    public static final Duration DRAIN = Duration.ofSeconds(10);
+
+    private static final long AUDIT_RETRY_MILLIS = 5000;
+
+    private final Host host;
+    private final Site cluster;
+    private final Location location;
+    private final AgentSettings settings;
+    private final AgentStatus status;
+    private final AgentLog log;
+    private final Path work;
+    private final Audit audit;
+    private final Signal stored;
+    private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
+    private CompletableFuture<?> auditor = new CompletableFuture<>();
+    private long clusterId;
+
+    /**
+     * @param work a private directory for snapshots and waiting segments
+     */
+    public BackupAgent(
+            Site cluster,
+            Location location,
+            AgentSettings settings,
+            AgentStatus status,
+            Path work) {
+        this.host = cluster.host();
+        this.cluster = cluster;
+        this.location = location;
+        this.settings = settings;
+        this.status = status;
+        this.log = status.log;
+        this.work = work;
+        this.audit = new Audit(location);
+        this.stored = new Signal(host);
+    }
+
+    /**
+     * Runs until it is stopped.
+     *
+     * @throws ExplainedFailure if trying again cannot help
+     */
+    public void run() {
+        auditor = host.start("backup-audit", this::auditOften);
+        try {
+            do {
+                try {
+                    takeTurn();
+                } catch (Feed.Unsupported | LocationException.Replaced e) {
+                    throw e;
+                } catch (IOException | UncheckedIOException | ExplainedFailure e) {
+                    log.failed("use the location", e);
+                }
+                Host.check(auditor);
+            } while (pause());
+        } finally {
+            auditor.cancel(true);
+        }
+    }
+
+    public void stop() {
+        stopped.complete(true);
+    }
+
+    /** Returns false if the agent is stopped. */
+    private boolean pause() {
+        return !host.await(stopped, settings.periodMillis());
+    }
+
+    private void takeTurn() throws IOException {
+        Catalog catalog = Catalog.read(location);
+        catalog.explainedDamage().forEach(log::log);
+        if (!catalog.chapters().isEmpty()) {
+            seen(catalog.chapters().get(catalog.chapters().size() - 1));
+        }
+        try (var uploader =
+                        new Uploader(
+                                host, location, status, work, settings.spoolBytes(), this::own);
+                var turn = new Turn(catalog, uploader)) {
+            turn.run();
+        }
+        if (!stopped.isDone()) {
+            standBy();
+        }
+    }
+
+    private void own(SegmentHeader header, long bytes) {
+        audit.stored(header.getNumber(), bytes);
+        seen(header);
+    }
+
+    private void seen(SegmentHeader header) {
+        status.stored(header);
+        stored.raise();
+    }
+
+    /** Looks at the files of the newest point from time to time, and at those of each new base. */
+    private boolean auditOften() {
+        Base last = Base.getDefaultInstance();
+        for (long pause = Host.FOREVER; ; ) {
+            Base audited = last;
+            var unused = stored.await(() -> !status.newest().getBase().equals(audited), pause);
+            SegmentHeader newest = status.newest();
+            last = newest.getBase();
+            long end = host.steadyMillis() + settings.auditMillis();
+            try {
+                String damage = audit.check(newest, () -> host.steadyMillis() < end).orElse("");
+                status.audited(last, damage, "");
+                pause = settings.auditMillis();
+            } catch (LocationException.Replaced e) {
+                throw e;
+            } catch (IOException | RuntimeException e) {
+                log.failed("check the location", e);
+                status.audited(last, "", AgentLog.reason(e));
+                pause = Math.min(AUDIT_RETRY_MILLIS, settings.auditMillis());
+            }
+        }
+    }
+
+    /** Follows the segments of another agent, until it has missed three. */
+    private void standBy() throws IOException {
+        log.log("another agent writes to the location; standing by");
+        SegmentHeader last = Catalog.read(location).head().header();
+        long seenMillis = host.steadyMillis();
+        while (host.steadyMillis() - seenMillis < 3 * last.getIntervalMillis() + 1000) {
+            Host.check(auditor);
+            Segment next = location.find(last.getNumber() + 1);
+            if (next != null) {
+                last = next.header();
+                if (last.getPosition().getClusterId() == clusterId) {
+                    seen(last);
+                } else {
+                    log.failed(
+                            "use the location",
+                            new ExplainedFailure("another cluster is backed up there"));
+                }
+                seenMillis = host.steadyMillis();
+            } else if (!pause()) {
+                return;
+            }
+        }
+        log.log("the other agent has stopped writing; taking over");
+    }
+
+    /** The time in which this agent writes. */
+    private final class Turn implements Feed.Receiver, AutoCloseable {
+        private final Uploader uploader;
+        private final SegmentWriter writer;
+        private final Feed feed = new Feed(cluster, settings.periodMillis(), work, this);
+        private final Retention retention = new Retention(host, location, settings, log);
+        private boolean reading;
+        private Base timedBase = Base.getDefaultInstance();
+        private long baseDueMillis = host.steadyMillis();
+
+        Turn(Catalog catalog, Uploader uploader) {
+            this.uploader = uploader;
+            this.writer = new SegmentWriter(location, catalog, settings.interval(), uploader);
+        }
+
+        void run() {
+            for (int failures = 0; goesOn(); ) {
+                try {
+                    follow();
+                } catch (Feed.Unsupported | LocationException.Replaced e) {
+                    throw e;
+                } catch (IOException | ExplainedFailure e) {
+                    log.failed("read the changes", e);
+                    // The cluster may be gone for good, so what has been read must not wait.
+                    seal();
+                    failures = reading ? 1 : failures + 1;
+                    if (failures % cluster.size() == 0) {
+                        pause();
+                    }
+                }
+            }
+            seal();
+            uploader.drain(DRAIN);
+        }
+
+        /** If the spool cannot take the segment, its changes are read again. */
+        private void seal() {
+            try {
+                writer.seal();
+            } catch (IOException | ExplainedFailure e) {
+                log.failed("keep the changes", e);
+                pause();
+            }
+        }
+
+        private boolean goesOn() {
+            Host.check(auditor);
+            if (status.writing || uploader.isFailing()) {
+                retention.advance(uploader.isFailing(), uploader.waitingMillis());
+            }
+            return !stopped.isDone() && !uploader.isOvertaken();
+        }
+
+        private void follow() throws IOException {
+            reading = false;
+            SegmentHeaderOrBuilder state = writer.state();
+            long usersMillis = state.getUsersUntilMillis();
+            try {
+                feed.open(
+                        state.getPosition(),
+                        state.hasAccess() ? state.getAccess() : null,
+                        usersMillis == 0 ? state.getLastMark().getTimeMillis() : usersMillis);
+                while (goesOn()) {
+                    if (uploader.isFull()) {
+                        log.failed(
+                                "read the changes",
+                                new ExplainedFailure("--spool-bytes is reached"));
+                        pause();
+                    } else {
+                        feed.poll();
+                    }
+                }
+            } catch (FeedBreak e) {
+                feed.cancelSnapshot();
+                writer.breakOff(e.otherHistory);
+                (e.otherHistory ? status.timelines : status.gaps).incrementAndGet();
+                log.log(
+                        "%s: %s; taking a new base"
+                                .formatted(
+                                        e.otherHistory ? "new timeline" : "gap", e.getMessage()));
+            }
+        }
+
+        @Override
+        public void events(Changes step, Position position) throws IOException {
+            writer.add(step, position);
+        }
+
+        @Override
+        public void mark(Feed.Moment moment, Position position) throws IOException {
+            Changes mark = moment.mark();
+            clusterId = position.getClusterId();
+            if (!reading) {
+                reading = true;
+                log.log(
+                        "reading %s at revision %d"
+                                .formatted(cluster.member(), mark.getRevision()));
+            }
+            writer.keepFrom(retention.oldest());
+            if (moment.base() != null) {
+                writer.useBase(moment.base());
+            }
+            writer.add(mark, position, moment.users(), moment.usersUntilMillis());
+            SegmentHeaderOrBuilder state = writer.state();
+            // Only an agent whose segments arrive takes snapshots.
+            if (uploader.stored().getRun() == state.getRun()) {
+                if (isBaseDue(state.getBase()) && !uploader.isFailing()) {
+                    feed.takeSnapshot(keeper(state.getNumber(), mark.getTimeMillis()));
+                } else if (state.hasBase()) {
+                    feed.takeSnapshot(null);
+                }
+            }
+        }
+
+        /** The clock is asked once for each base, so that its jumps do not hold back the next. */
+        private boolean isBaseDue(Base base) {
+            if (!base.equals(timedBase)) {
+                timedBase = base;
+                long age = host.wallMillis() - base.getTimeMillis();
+                baseDueMillis =
+                        host.steadyMillis() + (age < 0 ? 0 : settings.baseEvery().toMillis() - age);
+            }
+            return host.steadyMillis() >= baseDueMillis || status.isDamaged(base);
+        }
+
+        private Feed.Keeper keeper(long firstSegment, long timeMillis) {
+            return (snapshot, revision) -> {
+                var unused = retention.prune(0);
+                return location.storeBase(
+                        snapshot,
+                        Base.newBuilder()
+                                .setFirstSegment(firstSegment)
+                                .setTimeMillis(timeMillis)
+                                .setRevision(revision));
+            };
+        }
+
+        @Override
+        public void snapshotFailed(RuntimeException failure) {
+            log.failed("take a snapshot", failure);
+        }
+
+        @Override
+        public void close() {
+            feed.close();
+            retention.close();
+        }
+    }
+}

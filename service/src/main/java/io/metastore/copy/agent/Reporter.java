@@ -1,0 +1,138 @@
+package io.metastore.copy.agent;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.BackupReport;
+import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Location;
+import io.metastore.continuous.RestorePoint;
+import io.metastore.copy.Host;
+import io.metastore.copy.Site;
+import io.metastore.feed.SegmentHeader;
+import io.metastore.text.ExplainedFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Tells the cluster what can be restored, for its console. It has a thread and a connection of its
+ * own, so the backup never waits for it.
+ */
+public final class Reporter implements AutoCloseable {
+    private static final long FIRST_PAUSE_MILLIS = 500;
+    private static final long PAUSE_MILLIS = 10_000;
+
+    /** etcd never learns the request, but a MetaStore may be upgraded. */
+    private static final long UNKNOWN_PAUSE_MILLIS = 5 * 60_000;
+
+    /** Others may delete old files. Listing them all is too dear for each report. */
+    private static final long CATALOG_MILLIS_MAX = 30 * 60_000;
+
+    private final Host host;
+    private final Site cluster;
+    private final Location location;
+    private final String name;
+    private final AgentStatus status;
+    private final CompletableFuture<?> thread;
+
+    private boolean heard;
+    private List<SegmentHeader> chapters = List.of();
+    private SegmentHeader catalogued = SegmentHeader.getDefaultInstance();
+    private long cataloguedMillis;
+
+    /**
+     * @param name that of the location, for users
+     */
+    public Reporter(Site cluster, Location location, String name, AgentStatus status) {
+        this.host = cluster.host();
+        this.cluster = cluster.another();
+        this.location = location;
+        this.name = name;
+        this.status = status;
+        this.thread = host.start("backup-report", this::run);
+    }
+
+    private boolean run() {
+        try (cluster) {
+            for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, PAUSE_MILLIS)) {
+                host.sleep(pause);
+                if (heard && status.isReady()) {
+                    readCatalogIfDue();
+                }
+                try {
+                    heard = cluster.repeat(this::send);
+                } catch (ExplainedFailure away) {
+                    // The agent logs what is wrong with the cluster when it reads the changes.
+                    continue;
+                }
+                if (!heard) {
+                    cluster.close();
+                    host.sleep(UNKNOWN_PAUSE_MILLIS);
+                }
+            }
+        }
+    }
+
+    /** Returns whether the member knows the request. */
+    private boolean send() {
+        try {
+            var unused = cluster.ask(AdminGrpc.getReportBackupMethod(), report());
+            return true;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private void readCatalogIfDue() {
+        SegmentHeader newest = status.newest();
+        if (!chapters.isEmpty()
+                && newest.getChapter() == catalogued.getChapter()
+                && newest.getOldestSegment() == catalogued.getOldestSegment()
+                && host.steadyMillis() - cataloguedMillis < CATALOG_MILLIS_MAX) {
+            return;
+        }
+        try {
+            chapters = Catalog.read(location).chapters();
+            catalogued = newest;
+            cataloguedMillis = host.steadyMillis();
+        } catch (IOException | UncheckedIOException | ExplainedFailure e) {
+            chapters = List.of();
+            status.log.failed("find the oldest point", e);
+        }
+    }
+
+    private BackupReport report() {
+        SegmentHeader newest = status.newest();
+        var report =
+                BackupReport.newBuilder()
+                        .setLocation(name)
+                        .setReady(status.isReady())
+                        .setReadiness(status.readiness().strip());
+        if (!newest.hasBase() || status.isDamaged(newest.getBase())) {
+            return report.build();
+        }
+        long last =
+                RestorePoint.secondBefore(newest.getLastMark().getTimeMillis()).getEpochSecond();
+        report.setNewestUnixSeconds(last);
+        if (!chapters.isEmpty()) {
+            long first = chapters.get(0).getFirstMark().getTimeMillis();
+            report.setOldestUnixSeconds(RestorePoint.secondOf(first).getEpochSecond());
+        }
+        for (int i = 1; i < chapters.size(); i++) {
+            if (!Catalog.isSeamless(chapters.get(i - 1), chapters.get(i))) {
+                report.setGaps(report.getGaps() + 1);
+            }
+        }
+        return report.build();
+    }
+
+    @Override
+    public void close() {
+        thread.cancel(true);
+    }
+}

@@ -1,0 +1,136 @@
+package io.metastore.copy.agent;
+
+import com.google.protobuf.UnsafeByteOperations;
+import io.metastore.continuous.Location;
+import io.metastore.continuous.SegmentWriter;
+import io.metastore.copy.Host;
+import io.metastore.copy.Spool;
+import io.metastore.feed.SegmentHeader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+
+/** Stores the segments of the spool in their order, in a thread of its own. */
+final class Uploader implements SegmentWriter.Target, AutoCloseable {
+    private static final long RETRY_MILLIS = 1000;
+
+    /**
+     * @param steadyMillis when it was finished
+     */
+    private record Sealed(SegmentHeader header, long steadyMillis) {}
+
+    private final Host host;
+    private final Location location;
+    private final AgentStatus status;
+    private final BiConsumer<SegmentHeader, Long> onStored;
+    private final Spool<Sealed> spool;
+    private final CompletableFuture<?> thread;
+    private volatile SegmentHeader stored = SegmentHeader.getDefaultInstance();
+    private volatile boolean failing;
+    private long sealedMillis;
+
+    /**
+     * @param onStored receives each segment that the location has taken, and its size
+     */
+    Uploader(
+            Host host,
+            Location location,
+            AgentStatus status,
+            Path work,
+            long bytesMax,
+            BiConsumer<SegmentHeader, Long> onStored)
+            throws IOException {
+        this.host = host;
+        this.location = location;
+        this.status = status;
+        this.onStored = onStored;
+        this.spool = new Spool<>(host, work, bytesMax, status.spoolBytes);
+        this.thread = host.start("backup-uploader", this::run);
+    }
+
+    @Override
+    public void accept(SegmentHeader header, byte[] file) {
+        long now = host.steadyMillis();
+        spool.add(new Sealed(header, now), UnsafeByteOperations.unsafeWrap(file));
+        sealedMillis = now;
+    }
+
+    boolean isFull() {
+        return spool.isFull();
+    }
+
+    /** How much time the segments in the spool cover. */
+    long waitingMillis() {
+        Spool.Item<Sealed> first = spool.first(0);
+        return first == null ? 0 : sealedMillis - first.label().steadyMillis();
+    }
+
+    /** The last segment that it has stored. */
+    SegmentHeader stored() {
+        return stored;
+    }
+
+    /** Whether the last attempt to store a segment failed. */
+    boolean isFailing() {
+        return failing;
+    }
+
+    /** Whether another agent has taken the number of a segment. Nothing is stored after that. */
+    boolean isOvertaken() {
+        Host.check(thread);
+        return thread.isDone();
+    }
+
+    private boolean run() throws IOException {
+        while (true) {
+            Spool.Item<Sealed> next = Objects.requireNonNull(spool.first(Host.FOREVER));
+            byte[] file;
+            try (InputStream in = next.open()) {
+                file = in.readAllBytes();
+            }
+            SegmentHeader header = next.label().header();
+            if (!store(header.getNumber(), file)) {
+                return false;
+            }
+            status.writing = true;
+            stored = header;
+            onStored.accept(header, (long) file.length);
+            spool.removeFirst();
+        }
+    }
+
+    private boolean store(long number, byte[] file) {
+        for (int failures = 0; ; failures++) {
+            try {
+                boolean ours = location.store(number, file);
+                if (ours && failures > 1) {
+                    status.log.log("the location takes changes again");
+                }
+                failing = false;
+                return ours;
+            } catch (IOException | RuntimeException e) {
+                status.log.failed("store the changes", e);
+                failing = true;
+                host.sleep(RETRY_MILLIS);
+            }
+        }
+    }
+
+    /** Waits until everything is stored, but not for longer than this. */
+    void drain(Duration patience) {
+        if (!isOvertaken() && !spool.awaitEmpty(patience.toMillis()) && !isOvertaken()) {
+            status.log.log("the location has not taken the last changes");
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.cancel(true);
+        spool.close();
+        status.writing = false;
+    }
+}

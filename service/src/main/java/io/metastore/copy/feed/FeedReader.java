@@ -1,0 +1,352 @@
+package io.metastore.copy.feed;
+
+import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.EtcdError;
+import io.metastore.api.etcdserverpb.AuthGrpc;
+import io.metastore.api.etcdserverpb.AuthStatusRequest;
+import io.metastore.api.etcdserverpb.AuthStatusResponse;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.ResponseHeader;
+import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.api.mvccpb.Event;
+import io.metastore.copy.Host;
+import io.metastore.copy.Responses;
+import io.metastore.copy.Site;
+import io.metastore.feed.AccessVersion;
+import io.metastore.feed.Changes;
+import io.metastore.feed.Position;
+import io.metastore.feed.RevisionJump;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads all changes of a cluster on one connection, with a watch of all keys. Every revision has an
+ * event, so a missing number is a gap. From time to time it reads the current revision, and puts a
+ * mark with the time of the response behind that revision's events.
+ *
+ * <p>It begins by reading the revision of its position again, because a restored cluster can have
+ * the same ID and the same revisions with other events. Used by one thread. After a failure, which
+ * is a {@link StatusRuntimeException}, it is of no further use.
+ */
+final class FeedReader implements AutoCloseable {
+    static final long SILENCE_MILLIS_MAX = 30_000;
+    static final String STALLED = "the watch has stalled";
+
+    /** Marks are read this long before a whole second, so that they stand for that second. */
+    private static final long LEAD_MILLIS = 50;
+
+    /** A slower response may be older than the time at which it is seen. */
+    private static final long RESPONSE_MILLIS_MAX = 1000;
+
+    private static final int BATCH_BYTES = 512 * 1024;
+    private static final int BATCH_RESPONSES = 200;
+
+    /**
+     * A mark, and what the cluster had then.
+     *
+     * @param askedMillis when its first request was sent, by the steady clock
+     */
+    record Sight(Changes mark, AccessVersion users, long askedMillis) {}
+
+    /** Receives the steps of the feed, each with the last complete revision. */
+    interface Receiver {
+        void events(Changes step, Position position) throws IOException;
+
+        void mark(Sight sight, Position position) throws IOException;
+    }
+
+    /**
+     * What kind of cluster it reads.
+     *
+     * @param keepsDeletions whether the compact revision still has all its events
+     */
+    record Source(Site site, Watch.Form form, boolean keepsDeletions) {}
+
+    private final Site site;
+    private final Host host;
+    private final long periodMillis;
+    private final Receiver receiver;
+    private final LeaseFeed leases;
+    private final EventDigest digest = new EventDigest();
+
+    private Watch watch;
+    private Position position;
+    private long compactRevision;
+
+    /** Whether the revision of the position may still come again. */
+    private boolean checking;
+
+    private Changes.@Nullable Builder open;
+    private @Nullable Sight sight;
+    private long markDueMillis;
+    private long silentMillis;
+    private boolean marked;
+
+    /**
+     * @param from the default instance to begin at the current revision
+     * @param periodMillis the time between marks
+     */
+    FeedReader(Source source, Position from, long periodMillis, Receiver receiver)
+            throws FeedBreak {
+        this.site = source.site();
+        this.host = site.host();
+        this.periodMillis = periodMillis;
+        this.receiver = receiver;
+        this.leases = new LeaseFeed(site);
+        this.markDueMillis = host.steadyMillis();
+        ResponseHeader now = current();
+        position = from;
+        if (from.getRevision() == 0) {
+            position =
+                    Position.newBuilder()
+                            .setClusterId(now.getClusterId())
+                            .setRevision(now.getRevision())
+                            .build();
+        } else {
+            checkContinues(now);
+        }
+        long last = position.getRevision();
+        checking = last > 1 && (last > compactRevision || source.keepsDeletions());
+        watch = new Watch(site, Site.ALL, last + (checking ? 0 : 1), source.form());
+    }
+
+    private void checkContinues(ResponseHeader now) throws FeedBreak {
+        long last = position.getRevision();
+        if (now.getClusterId() != position.getClusterId()) {
+            throw new FeedBreak(true, "the cluster has another ID");
+        }
+        if (now.getRevision() < last || now.getRevision() - last >= RevisionJump.SIZE) {
+            throw new FeedBreak(
+                    true, "the revision went from %d to %d".formatted(last, now.getRevision()));
+        }
+        if (compactRevision > last) {
+            throw new FeedBreak(
+                    false,
+                    "the cluster is compacted up to revision %d, and the copy has reached %d"
+                            .formatted(compactRevision, last));
+        }
+    }
+
+    /** Lets the next mark name all leases. */
+    void repeatLeases() {
+        leases.repeatAll();
+    }
+
+    /** The revision of the cluster when it was last asked. */
+    long clusterRevision() {
+        return sight == null ? position.getRevision() : sight.mark().getRevision();
+    }
+
+    /** Reads the next mark as soon as possible, with the present leases. */
+    void hurry() {
+        markDueMillis = host.steadyMillis();
+        leases.listNext();
+    }
+
+    /** Whether a mark has been read, and waits for its events. */
+    boolean hasMark() {
+        return sight != null;
+    }
+
+    /** Whether a mark has been passed on, and nothing is awaited. */
+    boolean hasCaughtUp() {
+        return marked && sight == null && open == null;
+    }
+
+    /** Goes on with another watch, on the same connection. It must have caught up. */
+    void watchAgain(Watch.Form form) {
+        watch.close();
+        checking = false;
+        watch = new Watch(site, Site.ALL, position.getRevision() + 1, form);
+    }
+
+    /** Passes on what arrives next. Waits at most for the time between two marks. */
+    void poll() throws FeedBreak, IOException {
+        boolean awaited = sight != null || open != null;
+        long wait = awaited ? periodMillis : markDueMillis - host.steadyMillis();
+        if (wait <= 0) {
+            sight = look();
+            passMark();
+            return;
+        }
+        WatchResponse response = watch.next(wait);
+        silentMillis = response == null && awaited ? silentMillis + wait : 0;
+        if (silentMillis > SILENCE_MILLIS_MAX) {
+            throw Responses.failure(STALLED);
+        }
+        if (response != null) {
+            for (WatchResponse each : withLeases(response)) {
+                take(each);
+            }
+        }
+    }
+
+    /** Each question for new leases costs a round trip, so one serves all that has arrived. */
+    private List<WatchResponse> withLeases(WatchResponse first) {
+        if (first.getEventsList().stream()
+                .allMatch(event -> leases.knows(event.getKv().getLease()))) {
+            return List.of(first);
+        }
+        List<WatchResponse> arrived = new ArrayList<>();
+        long bytes = 0;
+        for (WatchResponse next = first; next != null; ) {
+            arrived.add(next);
+            bytes += next.getSerializedSize();
+            next = bytes < BATCH_BYTES && arrived.size() < BATCH_RESPONSES ? watch.next(1) : null;
+        }
+        leases.learn(
+                arrived.stream()
+                        .flatMap(each -> each.getEventsList().stream())
+                        .map(event -> event.getKv().getLease()));
+        return arrived;
+    }
+
+    private void take(WatchResponse response) throws FeedBreak, IOException {
+        if (response.getCanceled()) {
+            throw Responses.failure(
+                    response.getCompactRevision() > 0
+                            ? "the watch fell behind a compaction"
+                            : "the watch was cancelled: " + response.getCancelReason());
+        }
+        for (Event event : response.getEventsList()) {
+            long revision = event.getKv().getModRevision();
+            if (open != null && open.getRevision() != revision) {
+                pass(open, false);
+            }
+            Changes.Builder step = open == null ? begin(revision) : open;
+            open = step.addEvents(event);
+            digest.add(event);
+            if (!checking) {
+                leases.name(event.getKv().getLease(), step);
+            }
+        }
+        if (open != null && response.getEventsCount() > 0) {
+            pass(open, response.getFragment());
+        }
+    }
+
+    private Changes.Builder begin(long revision) throws FeedBreak {
+        // A revision that was jumped to has no events.
+        checking &= revision == position.getRevision() || mustMatch();
+        long expected = position.getRevision() + (checking ? 0 : 1);
+        if (revision != expected) {
+            throw new FeedBreak(
+                    false,
+                    "the watch has sent revision %d instead of %d".formatted(revision, expected));
+        }
+        return Changes.newBuilder().setRevision(revision);
+    }
+
+    private boolean mustMatch() {
+        return checking && !position.getEventsSha256().isEmpty();
+    }
+
+    private void pass(Changes.Builder step, boolean partial) throws FeedBreak, IOException {
+        open = partial ? Changes.newBuilder().setRevision(step.getRevision()) : null;
+        if (!partial) {
+            ByteString events = digest.end();
+            if (mustMatch() && !position.getEventsSha256().equals(events)) {
+                throw new FeedBreak(
+                        true,
+                        "revision %d has other events than before".formatted(step.getRevision()));
+            }
+            position =
+                    position.toBuilder()
+                            .setRevision(step.getRevision())
+                            .setEventsSha256(events)
+                            .build();
+        }
+        if (!checking) {
+            receiver.events(step.setPartial(partial).build(), position);
+        }
+        checking &= partial;
+        passMark();
+    }
+
+    private void passMark() throws IOException {
+        Sight reached = sight;
+        if (reached != null
+                && !mustMatch()
+                && open == null
+                && reached.mark().getRevision() == position.getRevision()) {
+            sight = null;
+            marked = true;
+            leases.named(reached.mark());
+            receiver.mark(reached, position);
+        }
+    }
+
+    /** The time is read last, so that the mark contains nothing that happened after it. */
+    private Sight look() {
+        long askedMillis = host.steadyMillis();
+        Changes.Builder next = Changes.newBuilder();
+        leases.list(next);
+        for (int tries = 1; ; tries++) {
+            long start = host.steadyMillis();
+            var asked =
+                    site.send(
+                            AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
+            ResponseHeader now = current();
+            AuthStatusResponse auth = site.await(asked, site.timeoutMillis());
+            if (now.getClusterId() != position.getClusterId()
+                    || now.getRevision() < position.getRevision()) {
+                throw Responses.failure("another cluster responds");
+            }
+            long time = host.wallMillis();
+            long end = host.steadyMillis();
+            if (end - start <= RESPONSE_MILLIS_MAX || tries == 3) {
+                long lead = Math.min(LEAD_MILLIS, periodMillis / 2);
+                markDueMillis = end + periodMillis - Math.floorMod(time + lead, periodMillis);
+                next.setRevision(now.getRevision())
+                        .setCompactRevision(compactRevision)
+                        .setTimeMillis(time);
+                return new Sight(
+                        next.build(),
+                        Users.version(auth.getAuthRevision(), auth.getEnabled()),
+                        askedMillis);
+            }
+        }
+    }
+
+    /** Reads linearizably, and at the known compact revision, which fails if there is a new one. */
+    private ResponseHeader current() {
+        while (true) {
+            long oldest = Math.max(1, compactRevision);
+            try {
+                return site.ask(
+                                KVGrpc.getRangeMethod(),
+                                Site.CURRENT.toBuilder().setRevision(oldest).build())
+                        .getHeader();
+            } catch (StatusRuntimeException e) {
+                if (!EtcdError.COMPACTED.message().equals(e.getStatus().getDescription())) {
+                    throw e;
+                }
+                compactRevision = compactRevisionAfter(oldest);
+            }
+        }
+    }
+
+    /** Only the rejection of a watch tells the compact revision cheaply. */
+    private long compactRevisionAfter(long compacted) {
+        try (var probe = new Watch(site, ByteString.EMPTY, compacted, Watch.Form.WHOLE)) {
+            while (true) {
+                WatchResponse response = probe.next(site.timeoutMillis());
+                if (response == null
+                        || (response.getCanceled() && response.getCompactRevision() == 0)) {
+                    throw Responses.failure("the member does not tell its compact revision");
+                }
+                if (response.getCompactRevision() > 0) {
+                    return response.getCompactRevision();
+                }
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        watch.close();
+    }
+}

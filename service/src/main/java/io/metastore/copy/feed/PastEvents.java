@@ -1,0 +1,77 @@
+package io.metastore.copy.feed;
+
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.api.mvccpb.Event;
+import io.metastore.copy.Responses;
+import io.metastore.copy.Site;
+import io.metastore.copy.feed.Watch.Form;
+import io.metastore.feed.Position;
+import io.metastore.text.ExplainedFailure;
+import java.util.function.Consumer;
+
+/** Reads a part of a cluster's history with a watch, which a standby serves too. */
+public final class PastEvents {
+    private static final long QUIET_MILLIS = 100;
+
+    private PastEvents() {}
+
+    /** Passes on the events of some revisions. Returns false if they have been compacted. */
+    public static boolean read(Site site, long first, long last, Consumer<Event> receiver) {
+        boolean etcd = site.statusUnlessEtcd() == null;
+        try (var watch = new Watch(site, Site.ALL, first, etcd ? Form.UNLIMITED : Form.FRAGMENTS)) {
+            long quietMillis = 0;
+            for (long reached = first - 1; reached < last; ) {
+                WatchResponse response = watch.next(QUIET_MILLIS);
+                quietMillis = response == null ? quietMillis + QUIET_MILLIS : 0;
+                if (quietMillis > FeedReader.SILENCE_MILLIS_MAX) {
+                    throw Responses.failure("the history does not arrive");
+                }
+                if (response == null) {
+                    // A revision that was jumped to has no events. Older etcds would respond before
+                    // their events.
+                    if (!etcd) {
+                        watch.askProgress();
+                    }
+                } else if (response.getCompactRevision() > 0) {
+                    return false;
+                } else {
+                    reached = Math.max(reached, pass(response, last, receiver));
+                }
+            }
+            return true;
+        } catch (StatusRuntimeException e) {
+            throw site.failed(e);
+        }
+    }
+
+    /** Returns the last revision that is complete with this response. */
+    private static long pass(WatchResponse response, long last, Consumer<Event> receiver) {
+        if (response.getCanceled()) {
+            throw Responses.failure("the history does not arrive: " + response.getCancelReason());
+        }
+        long reached = response.getWatchId() < 0 ? response.getHeader().getRevision() : 0;
+        for (Event event : response.getEventsList()) {
+            reached = event.getKv().getModRevision();
+            if (reached <= last) {
+                receiver.accept(event);
+            }
+        }
+        return response.getFragment() ? reached - 1 : reached;
+    }
+
+    /** Where the feed of a standby goes on, with the events that the source must have had there. */
+    public static Position position(Site standby, StandbyStatusResponse status) {
+        long revision = status.getRevision();
+        var digest = new EventDigest();
+        if (revision > 1 && !read(standby, revision, revision, digest::add)) {
+            throw new ExplainedFailure("the standby has changed meanwhile");
+        }
+        return Position.newBuilder()
+                .setClusterId(status.getState().getPrimaryClusterId())
+                .setRevision(revision)
+                .setEventsSha256(digest.end())
+                .build();
+    }
+}

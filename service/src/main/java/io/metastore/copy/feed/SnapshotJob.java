@@ -1,0 +1,88 @@
+package io.metastore.copy.feed;
+
+import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.backup.BackupReader;
+import io.metastore.copy.Site;
+import io.metastore.feed.Access;
+import io.metastore.feed.Base;
+import io.metastore.text.ExplainedFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes a snapshot while the feed goes on: for a base, or only for the users, whose passwords
+ * etcd's API does not show. It has its own thread and connection, so it outlasts that of the feed.
+ */
+final class SnapshotJob {
+    /**
+     * What the job has got.
+     *
+     * @param base null if only the users were wanted
+     * @param doneMillis by the steady clock
+     */
+    record Result(long revision, Access users, @Nullable Base base, long doneMillis) {}
+
+    /** The snapshot has at least what the cluster had then. */
+    final FeedReader.Sight after;
+
+    final CompletableFuture<Result> result;
+
+    /**
+     * The cluster may have been restored to this revision, while the snapshot has later ones of the
+     * history before.
+     */
+    long provenRevision = Long.MAX_VALUE;
+
+    /**
+     * Starts the job.
+     *
+     * @param site closed by the job
+     * @param keeper null if only the users are wanted
+     */
+    SnapshotJob(Site site, FeedReader.Sight after, Path work, Feed.@Nullable Keeper keeper) {
+        this.after = after;
+        Path file = work.resolve(UUID.randomUUID() + ".db");
+        this.result = site.host().start("snapshot", () -> take(site, after, file, keeper));
+    }
+
+    private static Result take(
+            Site site, FeedReader.Sight after, Path file, Feed.@Nullable Keeper keeper)
+            throws IOException {
+        try {
+            try {
+                // A member that responds has caught up.
+                var unused = site.ask(KVGrpc.getRangeMethod(), Site.CURRENT);
+                Snapshots.save(site, file);
+            } catch (StatusRuntimeException e) {
+                throw site.failed(e);
+            } finally {
+                site.close();
+            }
+            Access.Builder users = Access.newBuilder();
+            long revision;
+            try (BackupReader snapshot = BackupReader.open(file)) {
+                snapshot.visitAuth(
+                        (key, value) ->
+                                users.addRowsBuilder()
+                                        .setKey(ByteString.copyFrom(key))
+                                        .setValue(ByteString.copyFrom(value)));
+                revision = snapshot.revision();
+            }
+            // A balancer may send each request to another member.
+            if (revision < after.mark().getRevision()
+                    || Users.isOlder(Users.version(users.build()), after.users())) {
+                throw new ExplainedFailure("it has come from a member that lags");
+            }
+            Base base = keeper == null ? null : keeper.keep(file, revision);
+            return new Result(revision, users.build(), base, site.host().steadyMillis());
+        } finally {
+            Files.deleteIfExists(file);
+        }
+    }
+}

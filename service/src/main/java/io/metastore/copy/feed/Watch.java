@@ -1,0 +1,90 @@
+package io.metastore.copy.feed;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.etcdserverpb.WatchCreateRequest;
+import io.metastore.api.etcdserverpb.WatchProgressRequest;
+import io.metastore.api.etcdserverpb.WatchRequest;
+import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.copy.Responses;
+import io.metastore.copy.Site;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A watch at the present member of a site. Its responses are small, however the member sends them.
+ * Each failure is a {@link StatusRuntimeException}. Used by one thread.
+ */
+final class Watch implements AutoCloseable {
+    /** How the member is asked to send large responses. */
+    enum Form {
+        /**
+         * Usual for etcd, which measures a fragment anew for each event. That takes it a minute for
+         * 45,000 deletions.
+         */
+        WHOLE(false, 48 << 20),
+
+        /** Usual for MetaStore, and for etcd if 1,000 revisions are too large for memory. */
+        FRAGMENTS(true, Integer.MAX_VALUE),
+
+        /** For a response of etcd that is too large, and has too many events for fragments. */
+        UNLIMITED(false, Integer.MAX_VALUE);
+
+        private final boolean fragments;
+        private final int bytesMax;
+
+        Form(boolean fragments, int bytesMax) {
+            this.fragments = fragments;
+            this.bytesMax = bytesMax;
+        }
+    }
+
+    private final Responses<WatchRequest, WatchMessage> responses;
+    private @Nullable WatchMessage message;
+
+    /** Watches from the first key up to {@code end}. */
+    Watch(Site site, ByteString end, long revision, Form form) {
+        responses =
+                new Responses<>(
+                        site.host(),
+                        site.stream(WatchMessage.METHOD, form.bytesMax),
+                        1,
+                        WatchMessage::close);
+        responses.send(
+                WatchRequest.newBuilder()
+                        .setCreateRequest(
+                                WatchCreateRequest.newBuilder()
+                                        .setKey(Site.ALL)
+                                        .setRangeEnd(end)
+                                        .setStartRevision(revision)
+                                        .setFragment(form.fragments))
+                        .build());
+    }
+
+    /** A member that has sent all events responds with none. */
+    void askProgress() {
+        responses.send(
+                WatchRequest.newBuilder()
+                        .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                        .build());
+    }
+
+    /** Null if nothing arrives in time. */
+    @Nullable WatchResponse next(long millis) {
+        WatchResponse rest = message == null ? null : message.nextFragment();
+        if (rest != null) {
+            return rest;
+        }
+        message = responses.next(millis);
+        if (message == null && responses.isComplete()) {
+            throw Responses.failure("the member has ended the watch");
+        }
+        return message == null ? null : message.nextFragment();
+    }
+
+    @Override
+    public void close() {
+        responses.close();
+        if (message != null) {
+            message.close();
+        }
+    }
+}

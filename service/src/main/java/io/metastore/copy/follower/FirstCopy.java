@@ -1,0 +1,93 @@
+package io.metastore.copy.follower;
+
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.backup.BaseSteps;
+import io.metastore.backup.CorruptBackupException;
+import io.metastore.copy.AgentLog;
+import io.metastore.copy.Site;
+import io.metastore.copy.feed.FeedBreak;
+import io.metastore.copy.feed.Snapshots;
+import io.metastore.feed.BaseStart;
+import io.metastore.feed.Changes;
+import io.metastore.feed.ImportStep;
+import io.metastore.text.ByteSize;
+import io.metastore.text.ExplainedFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Loads a snapshot of the source into the standby, while the relay keeps the changes. */
+public final class FirstCopy {
+    private FirstCopy() {}
+
+    /**
+     * Returns the revision of the copy.
+     *
+     * @throws FeedBreak if changes after the snapshot are lost. The standby then still loads, so
+     *     the copy can begin again
+     */
+    static long load(Relay relay, Epoch epoch, AgentLog log) throws FeedBreak, IOException {
+        Path snapshot = null;
+        while (snapshot == null) {
+            epoch.check();
+            relay.check();
+            snapshot = relay.awaitSnapshot(Epoch.PERIOD_MILLIS);
+        }
+        try (var base = new BaseSteps(snapshot)) {
+            log.log(
+                    "loading revision %d (%s); its users replace those of the target"
+                            .formatted(base.revision(), ByteSize.text(Files.size(snapshot))));
+            clear(epoch, base.start());
+            base.rows(epoch::send);
+            var unused = epoch.flush();
+            relay.check();
+            epoch.send(base.end());
+            return epoch.flush().getRevision();
+        } catch (CorruptBackupException e) {
+            throw new ExplainedFailure("the snapshot is damaged: " + e.getMessage(), e);
+        } finally {
+            Files.deleteIfExists(snapshot);
+        }
+    }
+
+    /** Each such step removes some rows of an earlier attempt. */
+    private static void clear(Epoch epoch, ImportStep start) {
+        do {
+            epoch.send(start);
+        } while (!epoch.flush().getState().getLastRow().isEmpty());
+    }
+
+    /**
+     * Makes an empty primary of a cluster that loads: it finishes the copy with its own empty
+     * state, and is promoted. That can be repeated after a failure.
+     */
+    public static void cancel(Site target, StandbyStatusResponse seen, Path work) {
+        var claim =
+                Site.change(Action.FOLLOW, seen)
+                        .setPrimary(seen.getState().getPrimary())
+                        .setPrimaryClusterId(seen.getState().getPrimaryClusterId());
+        try (var epoch = new Epoch(target, claim, Epoch.Observer.IMPATIENT);
+                Site own = target.acceptingStandby()) {
+            if (epoch.status().getState().getMode() == Mode.LOADING) {
+                clear(
+                        epoch,
+                        ImportStep.newBuilder().setStart(BaseStart.getDefaultInstance()).build());
+                epoch.send(Changes.newBuilder().setAllLeases(true).build());
+                Path snapshot = work.resolve("own.db");
+                Snapshots.save(own, snapshot);
+                try (var empty = new BaseSteps(snapshot)) {
+                    epoch.send(empty.end());
+                }
+            }
+            StandbyStatusResponse emptied = epoch.flush();
+            if (emptied.getRevision() > 1) {
+                throw new ExplainedFailure(target + " has finished its first copy meanwhile");
+            }
+            // It takes the place of no cluster.
+            var alone = Site.change(Action.FOLLOW, emptied).setPrimary("a cancelled copy");
+            target.changeMode(Site.change(Action.PROMOTE, target.changeMode(alone)).setRevision(1));
+        }
+    }
+}

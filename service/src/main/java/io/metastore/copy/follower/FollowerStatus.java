@@ -1,0 +1,110 @@
+package io.metastore.copy.follower;
+
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.copy.Age;
+import io.metastore.copy.AgentLog;
+import io.metastore.copy.Health;
+import io.metastore.copy.Host;
+import io.metastore.log.ControlCharacters;
+import io.metastore.text.ByteSize;
+import io.metastore.text.ExplainedFailure;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** What a follower tells the world: its log, its metrics and whether it is ready. Any thread. */
+public final class FollowerStatus implements Health, Epoch.Observer {
+    /** A standby that is further behind is not ready, and no switch begins. */
+    public static final long LAG_MILLIS_MAX = 10_000;
+
+    private static final long PROGRESS_MILLIS = 10_000;
+
+    final AgentLog log;
+    final long spoolBytesMax;
+    final AtomicLong spoolBytes = new AtomicLong();
+    volatile boolean importing;
+
+    private final Host host;
+    private final Age lag;
+    private volatile StandbyStatusResponse standby = StandbyStatusResponse.getDefaultInstance();
+    private volatile long progressMillis;
+
+    public FollowerStatus(Host host, AgentLog log, long spoolBytesMax) {
+        this.host = host;
+        this.log = log;
+        this.spoolBytesMax = spoolBytesMax;
+        this.lag = new Age(host);
+        this.progressMillis = host.steadyMillis();
+    }
+
+    /** How far the first copy has come. */
+    public static String loaded(StandbyState state) {
+        return state.getBaseBytes() == 0
+                ? "waiting for the snapshot"
+                : "loaded %s of %s"
+                        .formatted(
+                                ByteSize.text(state.getLoadedBytes()),
+                                ByteSize.text(state.getBaseBytes()));
+    }
+
+    void seen(StandbyStatusResponse status) {
+        standby = status;
+        lag.reached(status.getState().getMarkUnixMillis());
+    }
+
+    @Override
+    public void confirmed(StandbyStatusResponse status) {
+        seen(status);
+        if (status.getState().getMode() == Mode.LOADING
+                && host.steadyMillis() - progressMillis > PROGRESS_MILLIS) {
+            progressMillis = host.steadyMillis();
+            log.log(loaded(status.getState()));
+        }
+    }
+
+    @Override
+    public void failed(ExplainedFailure failure) {
+        log.failed("follow", failure);
+    }
+
+    @Override
+    public boolean isReady() {
+        StandbyState state = standby.getState();
+        return state.getMode() == Mode.STANDBY
+                && state.getObstacle().isEmpty()
+                && lag.millis() <= LAG_MILLIS_MAX;
+    }
+
+    @Override
+    public String readiness() {
+        StandbyState state = standby.getState();
+        if (!state.getObstacle().isEmpty()) {
+            return ControlCharacters.escaped(state.getObstacle()) + "\n";
+        }
+        return state.getMode() == Mode.STANDBY
+                ? "%s: the standby is %s\n"
+                        .formatted(isReady() ? "ok" : "behind", lag.text("behind"))
+                : "the standby has no copy yet\n";
+    }
+
+    @Override
+    public String metrics() {
+        return metric(
+                        "lag_seconds",
+                        lag.millis() / 1e3,
+                        "Age of the newest moment of the primary that the standby has.")
+                + metric("revision", standby.getRevision(), "Revision of the standby.")
+                + metric(
+                        "importing",
+                        importing ? 1 : 0,
+                        "1 if this follower imports, 0 if it stands by or fails.")
+                + metric(
+                        "spool_bytes", spoolBytes, "Size of the changes that wait for the standby.")
+                + metric("spool_limit_bytes", spoolBytesMax, "The setting --spool-bytes.")
+                + metric("failures_total", log.failures(), "Failures that were tried again.");
+    }
+
+    private static String metric(String name, Number value, String help) {
+        return Health.metric("metastore_follower_" + name, value, help);
+    }
+}

@@ -1,0 +1,93 @@
+package io.metastore.copy.follower;
+
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.copy.AgentLog;
+import io.metastore.copy.Site;
+import io.metastore.copy.feed.Feed;
+import io.metastore.copy.feed.FeedBreak;
+import io.metastore.copy.feed.PastEvents;
+import io.metastore.copy.feed.Users;
+import io.metastore.feed.Changes;
+import io.metastore.feed.Position;
+import io.metastore.text.ExplainedFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Copies what a standby lacks at the end of a switch. Any failure ends it. Used by one thread. */
+public final class LastChanges implements AutoCloseable {
+    private final Site source;
+    private final Site target;
+    private final Epoch epoch;
+    private final Feed feed;
+    private long marks;
+    private boolean hasUsers;
+
+    /** Takes over from the follower, unless the standby has changed since it had this status. */
+    public LastChanges(Site source, Site target, StandbyStatusResponse seen, Path work) {
+        this.source = source.acceptingStandby();
+        this.target = target;
+        this.epoch =
+                new Epoch(
+                        target,
+                        Epoch.claim(source, seen.getState().getPrimaryClusterId(), seen),
+                        Epoch.Observer.IMPATIENT);
+        this.feed = new Feed(this.source, Epoch.PERIOD_MILLIS, work, new Steps());
+    }
+
+    /** Opens the feed where the standby is. */
+    public void open() throws FeedBreak {
+        StandbyStatusResponse status = flush();
+        feed.open(PastEvents.position(target, status), Users.version(status), 0);
+    }
+
+    /**
+     * Returns when the standby has all that the source has now: keys, leases and users.
+     *
+     * @param check is called often, and may throw
+     */
+    public StandbyStatusResponse catchUp(Runnable check) throws FeedBreak, IOException {
+        // A mark that waits for its events is older than this call.
+        long wanted = marks + (feed.hasMark() ? 2 : 1);
+        for (; marks < wanted || !hasUsers; check.run()) {
+            if (marks < wanted) {
+                feed.hurry();
+            }
+            feed.poll();
+            epoch.primaryIsAt(feed.clusterRevision());
+        }
+        return flush();
+    }
+
+    /** Waits until the standby has all that was sent. */
+    public StandbyStatusResponse flush() {
+        return epoch.flush();
+    }
+
+    @Override
+    public void close() {
+        feed.close();
+        epoch.close();
+        source.close();
+    }
+
+    private final class Steps implements Feed.Receiver {
+        @Override
+        public void events(Changes step, Position position) {
+            epoch.send(step);
+        }
+
+        @Override
+        public void mark(Feed.Moment moment, Position position) {
+            marks++;
+            hasUsers = moment.usersUntilMillis() == 0;
+            epoch.send(Epoch.claimed(moment.mark(), moment.usersUntilMillis()));
+            feed.takeSnapshot(null);
+        }
+
+        @Override
+        public void snapshotFailed(RuntimeException failure) {
+            throw new ExplainedFailure(
+                    "no snapshot with the users: " + AgentLog.reason(failure), failure);
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package io.metastore.copy.follower;
+
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.copy.Site;
+import io.metastore.copy.feed.Feed;
+import io.metastore.text.ExplainedFailure;
+
+/** Whether one cluster may follow another. Changes nothing. */
+final class Pairing {
+    private static final String FLAGS = "--from names the source, and --endpoints the standby";
+
+    /** The target can never become the standby of this source. */
+    static final class Mismatch extends ExplainedFailure {
+        private static final long serialVersionUID = 1L;
+
+        Mismatch(String reason) {
+            super(reason);
+        }
+    }
+
+    private Pairing() {}
+
+    /** The status of a cluster that can be a standby. */
+    static StandbyStatusResponse standbyAt(Site target) {
+        StandbyStatusResponse seen = target.statusUnlessEtcd();
+        if (seen == null) {
+            throw new Mismatch(target + " is etcd, which cannot be a standby. " + FLAGS);
+        }
+        if (seen.getImportBytesMax() == 0) {
+            throw new Mismatch(
+                    target
+                            + " cannot be a standby yet. Upgrade it, and run metastore upgrade finish");
+        }
+        return seen;
+    }
+
+    /** Returns the ID of the source, if it is a primary that the target may follow. */
+    static long primaryOf(Site source, Site target, StandbyStatusResponse seen) {
+        StandbyState state = seen.getState();
+        if (state.getMode() == Mode.PRIMARY && (state.getEpoch() != 0 || seen.getRevision() > 1)) {
+            throw used(source, target, seen);
+        }
+        long id = source.memberStatus().getHeader().getClusterId();
+        if (id == seen.getClusterId()) {
+            throw new Mismatch(
+                    "--from and --endpoints have the same cluster ID. If they are two clusters, create the standby with another --initial-cluster-token");
+        }
+        StandbyState theirs = source.state();
+        if (theirs.getMode() != Mode.PRIMARY) {
+            throw new ExplainedFailure(
+                    "%s is a standby; the primary is %s".formatted(source, theirs.getPrimary()));
+        }
+        // After a switch, further standbys may follow the successor of their primary.
+        boolean known =
+                id == state.getPrimaryClusterId()
+                        || (theirs.hasPromotion()
+                                && !theirs.getPromotion().getForced()
+                                && theirs.getPrimaryClusterId() == state.getPrimaryClusterId());
+        if (state.getMode() == Mode.STANDBY && !known) {
+            throw new Mismatch(
+                    "%s is the standby of another cluster, %s"
+                            .formatted(target, state.getPrimary()));
+        }
+        if (state.getMode() == Mode.PRIMARY) {
+            // The target takes no writes from the first step on.
+            Feed.requireReadable(source);
+        }
+        return id;
+    }
+
+    /** Only a former primary is to be emptied. Any other one may be in production. */
+    private static Mismatch used(Site source, Site target, StandbyStatusResponse seen) {
+        String remedy = "Are the flags swapped? " + FLAGS;
+        try {
+            StandbyState theirs = source.state();
+            if (source.memberStatus().getHeader().getClusterId() == seen.getClusterId()) {
+                remedy = "--from names the same cluster, or one with the same ID";
+            } else if (Promotions.succeeds(theirs, seen.getClusterId(), seen.getState())) {
+                remedy =
+                        "%s has taken its place. Before you empty it, run metastore standby lost --from %s --endpoints %s"
+                                .formatted(source, target, source);
+            }
+        } catch (ExplainedFailure unreachable) {
+            // The target cannot be used, whatever the source is.
+        }
+        return new Mismatch(
+                "%s is a primary that has been used. Only an empty cluster can become a standby. %s"
+                        .formatted(target, remedy));
+    }
+}

@@ -1,0 +1,226 @@
+package io.metastore.copy.follower;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.ExtensionRegistryLite;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.copy.Host;
+import io.metastore.copy.Site;
+import io.metastore.copy.Spool;
+import io.metastore.copy.feed.Feed;
+import io.metastore.copy.feed.FeedBreak;
+import io.metastore.copy.feed.Users;
+import io.metastore.feed.AccessVersion;
+import io.metastore.feed.Base;
+import io.metastore.feed.Changes;
+import io.metastore.feed.Position;
+import io.metastore.standby.StandbyStore;
+import io.metastore.text.ExplainedFailure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the feed of the source into a spool, in a thread of its own and through all its failures.
+ * So the source may compact while the standby loads its first copy, is slow or is away.
+ */
+final class Relay implements AutoCloseable {
+    private static final long RETRY_MILLIS = 250;
+    private static final int BATCH_BYTES = 1 << 20;
+
+    private final Site source;
+    private final Host host;
+    private final FollowerStatus status;
+    private final Path snapshot;
+    private final Spool<Place> spool;
+    private final CompletableFuture<Base> copy = new CompletableFuture<>();
+    private final CompletableFuture<FeedBreak> thread;
+    private volatile long sourceRevision;
+
+    /**
+     * @param standby null for a first copy
+     */
+    Relay(
+            Site source,
+            Position from,
+            @Nullable StandbyStatusResponse standby,
+            Path work,
+            FollowerStatus status)
+            throws IOException {
+        this.source = source.another();
+        this.host = source.host();
+        this.status = status;
+        this.snapshot = work.resolve(UUID.randomUUID() + ".copy");
+        this.spool = new Spool<>(host, work, status.spoolBytesMax, status.spoolBytes);
+        var reader = new Reader(from, standby == null ? null : Users.version(standby), work);
+        this.thread = host.start("standby-feed", reader::run);
+    }
+
+    /**
+     * The snapshot for the first copy; null if it has not arrived in time. The caller deletes it.
+     */
+    @Nullable Path awaitSnapshot(long millis) {
+        return host.await(copy, millis) ? snapshot : null;
+    }
+
+    /** The revision of the source when it was last asked. */
+    long sourceRevision() {
+        return sourceRevision;
+    }
+
+    /** Throws if the feed has ended, even if the spool still has steps. */
+    void check() throws FeedBreak {
+        if (thread.isDone()) {
+            throw Host.result(thread);
+        }
+    }
+
+    /** Passes on some whole revisions and marks, if there are any in time. */
+    void poll(long millis, Consumer<Changes> receiver) throws FeedBreak, IOException {
+        boolean ended = thread.isDone();
+        Spool.Item<Place> batch = spool.first(ended ? 0 : millis);
+        if (batch != null) {
+            try (InputStream file = batch.open()) {
+                var in = CodedInputStream.newInstance(file);
+                while (!in.isAtEnd()) {
+                    receiver.accept(
+                            in.readMessage(
+                                    Changes.parser(), ExtensionRegistryLite.getEmptyRegistry()));
+                }
+            }
+            spool.removeFirst();
+        } else if (ended) {
+            check();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        thread.cancel(true);
+        spool.close();
+        Files.deleteIfExists(snapshot);
+    }
+
+    /** The thread. After a failure, it goes on behind the last batch in the spool. */
+    private final class Reader implements Feed.Receiver {
+        private final Feed feed;
+        private final boolean copying;
+        private ByteString batch = ByteString.EMPTY;
+
+        /** The end of the last complete step in the batch. */
+        private int completeBytes;
+
+        private Place reached;
+        private Place spooled;
+
+        Reader(Position from, @Nullable AccessVersion users, Path work) {
+            feed = new Feed(source, Epoch.PERIOD_MILLIS, work, this);
+            copying = users == null;
+            reached = new Place(from, users);
+            spooled = reached;
+        }
+
+        FeedBreak run() {
+            try (source;
+                    feed) {
+                while (true) {
+                    try {
+                        read();
+                    } catch (FeedBreak e) {
+                        return e;
+                    } catch (Feed.Unsupported e) {
+                        throw e;
+                    } catch (IOException | ExplainedFailure e) {
+                        status.log.failed("follow", e);
+                        host.sleep(RETRY_MILLIS);
+                    }
+                }
+            }
+        }
+
+        private void read() throws FeedBreak, IOException {
+            reached = spooled;
+            feed.open(spooled.position(), spooled.users(), 0);
+            try {
+                while (true) {
+                    if (spool.isFull()) {
+                        status.log.failed(
+                                "read the changes",
+                                new ExplainedFailure("--spool-bytes is reached"));
+                        host.sleep(RETRY_MILLIS);
+                    } else {
+                        feed.poll();
+                        sourceRevision = feed.clusterRevision();
+                    }
+                }
+            } catch (FeedBreak | ExplainedFailure | Epoch.Rejected e) {
+                // The source may be gone for good, so what has been read must not wait.
+                flush();
+                throw e;
+            }
+        }
+
+        @Override
+        public void events(Changes step, Position position) {
+            add(step, new Place(position, reached.users()));
+        }
+
+        @Override
+        public void mark(Feed.Moment moment, Position position) {
+            add(
+                    Epoch.claimed(moment.mark(), moment.usersUntilMillis()),
+                    new Place(position, moment.users()));
+            if (moment.base() != null) {
+                flush();
+                copy.complete(moment.base());
+            }
+            feed.takeSnapshot(copying && !copy.isDone() ? this::keep : null);
+        }
+
+        private Base keep(Path file, long revision) throws IOException {
+            Files.move(file, snapshot, StandardCopyOption.REPLACE_EXISTING);
+            return Base.newBuilder().setRevision(revision).build();
+        }
+
+        private void add(Changes step, Place after) {
+            batch = batch.concat(ImportSender.delimited(step));
+            if (batch.size() - completeBytes > StandbyStore.WAITING_BYTES_MAX) {
+                throw new Epoch.Rejected(
+                        "one revision is larger than %d MiB"
+                                .formatted(StandbyStore.WAITING_BYTES_MAX >> 20));
+            }
+            if (!step.getPartial()) {
+                completeBytes = batch.size();
+                reached = after;
+                if (spool.isShort() || completeBytes >= BATCH_BYTES) {
+                    flush();
+                }
+            }
+        }
+
+        /** Drops half a revision. */
+        private void flush() {
+            ByteString complete = batch.substring(0, completeBytes);
+            batch = ByteString.EMPTY;
+            completeBytes = 0;
+            if (!complete.isEmpty()) {
+                spool.add(reached, complete);
+                spooled = reached;
+            }
+        }
+
+        @Override
+        public void snapshotFailed(RuntimeException failure) {
+            status.log.failed("take a snapshot", failure);
+        }
+    }
+
+    /** How far the feed has come. */
+    private record Place(Position position, @Nullable AccessVersion users) {}
+}

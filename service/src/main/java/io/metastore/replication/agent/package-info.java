@@ -1,5 +1,0 @@
-/** The agent that keeps the feed of a cluster in the location of a continuous backup. */
-@NullMarked
-package io.metastore.replication.agent;
-
-import org.jspecify.annotations.NullMarked;

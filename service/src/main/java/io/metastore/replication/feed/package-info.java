@@ -1,5 +1,0 @@
-/** Reads all changes of a cluster with etcd's API: events, leases, compactions and users. */
-@NullMarked
-package io.metastore.replication.feed;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The follower that imports the feed of a cluster into its standby. */
-@NullMarked
-package io.metastore.replication.follower;
-
-import org.jspecify.annotations.NullMarked;

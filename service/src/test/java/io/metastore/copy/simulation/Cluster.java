@@ -1,0 +1,155 @@
+package io.metastore.copy.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.grpc.Status;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.apply.Entry;
+import io.metastore.apply.Outcome;
+import io.metastore.apply.StandbyOutcomes;
+import io.metastore.auth.AuthState;
+import io.metastore.command.Author;
+import io.metastore.command.Command;
+import io.metastore.command.LevelRaise;
+import io.metastore.copy.Site;
+import io.metastore.engine.Snapshot;
+import io.metastore.level.Level;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Members that apply one log, without the protocol between them, which has a simulation of its own.
+ * The first one leads.
+ */
+final class Cluster {
+    final World world;
+    final String name;
+    final long id;
+    final boolean etcd;
+    final List<Store> members = new ArrayList<>();
+
+    /** The calls that are open. */
+    final Set<Call<?, ?>> calls = new LinkedHashSet<>();
+
+    long latencyMillis = 5;
+    long bytesPerMilli = 100_000;
+    long tokenMillis = 300_000;
+
+    /** Refuses connections. */
+    boolean down;
+
+    /** Takes requests and carries them out, but no response arrives. */
+    boolean mute;
+
+    /** A proxy sends each request to any member. */
+    boolean balanced;
+
+    /** A proxy sends each request for a snapshot to this member; -1 for none. */
+    int snapshotsFrom = -1;
+
+    /** Tokens from before a restart have another one. */
+    int incarnation;
+
+    /** Runs after each change. */
+    Runnable observer = () -> {};
+
+    private final Deque<Entry> log = new ArrayDeque<>();
+    private long entries;
+    private long sequence;
+
+    Cluster(World world, String name, long id, boolean etcd, int size) {
+        this.world = world;
+        this.name = name;
+        this.id = id;
+        this.etcd = etcd;
+        begin(size, null);
+    }
+
+    /** With the same ID, as after a restore with the old names and URLs. */
+    void restore(@Nullable Path snapshot) {
+        incarnation++;
+        disconnect();
+        begin(members.size(), snapshot);
+    }
+
+    private void begin(int size, @Nullable Path snapshot) {
+        members.clear();
+        log.clear();
+        entries = 0;
+        for (int i = 0; i < size; i++) {
+            members.add(new Store(snapshot));
+        }
+        apply(
+                Command.newBuilder()
+                        .setLevelRaise(LevelRaise.newBuilder().setLevel(Level.HIGHEST.number())));
+    }
+
+    void disconnect() {
+        List.copyOf(calls)
+                .forEach(call -> call.end(Status.UNAVAILABLE.withDescription("connection lost")));
+    }
+
+    Store leader() {
+        return members.get(0);
+    }
+
+    @CanIgnoreReturnValue
+    Outcome apply(Command.Builder command) {
+        var entry =
+                new Entry(
+                        1,
+                        ++sequence,
+                        0,
+                        List.of(command.setAuthor(Author.newBuilder().setMember(true)).build()),
+                        (Machine.EPOCH_MILLIS + world.now()) / 1000);
+        log.add(entry);
+        entries++;
+        Outcome outcome = leader().apply(entry);
+        if (!command.hasCompaction()) {
+            assertThat(outcome).isInstanceOf(Outcome.Answered.class);
+        }
+        observer.run();
+        replicate();
+        return outcome;
+    }
+
+    /** Brings the members up to date that do not lag. */
+    void replicate() {
+        for (Store member : members) {
+            if (!member.lags && member.applied < entries) {
+                log.stream().skip(log.size() - (entries - member.applied)).forEach(member::apply);
+            }
+        }
+        if (members.stream().allMatch(member -> member.applied == entries)) {
+            log.clear();
+        }
+        List.copyOf(calls).forEach(Call::pump);
+    }
+
+    StandbyStatusResponse status() {
+        try (Snapshot state = leader().engine.snapshot()) {
+            return completed(StandbyOutcomes.status(state));
+        }
+    }
+
+    StandbyStatusResponse completed(StandbyStatusResponse.Builder status) {
+        AuthState users = leader().stores.auth().state();
+        return status.setClusterId(id)
+                .setAuthRevision(users.revision())
+                .setAuthEnabled(users.isEnabled())
+                .setImportBytesMax(64 << 10)
+                .build();
+    }
+
+    /** All members, first without a user if {@code anonymous}, and as root. */
+    Site site(Machine machine, boolean anonymous) {
+        return new Site(machine, new Network(this, anonymous));
+    }
+}
