@@ -465,7 +465,7 @@ final class ArchitectureTest {
                     .definedBy("io.metastore.node.state")
                     .layer("access")
                     .definedBy("io.metastore.node.access")
-                    .layer("copy")
+                    .layer("replication")
                     .definedBy("io.metastore.node.replication")
                     .layer("disk")
                     .definedBy("io.metastore.node.disk")
@@ -516,7 +516,7 @@ final class ArchitectureTest {
                             "raftkv",
                             "remote",
                             "top")
-                    .whereLayer("copy")
+                    .whereLayer("replication")
                     .mayOnlyBeAccessedByLayers(
                             "node",
                             "admission",
@@ -529,7 +529,7 @@ final class ArchitectureTest {
                             "remote",
                             "state")
                     .whereLayer("disk")
-                    .mayOnlyBeAccessedByLayers("node", "admission", "maintenance", "copy");
+                    .mayOnlyBeAccessedByLayers("node", "admission", "maintenance", "replication");
 
     /** Whole folders, such as {@code node} with all its packages. */
     @ArchTest
