@@ -204,9 +204,9 @@ public final class Catalog {
     }
 
     /**
-     * The oldest base that is needed to restore so much time, if anything older is there. Only time
-     * that can be restored counts, because a gap may be a jump of the clock. The newest base is
-     * always needed.
+     * The oldest base that is needed to restore so much time, if anything older is there or
+     * missing. Only time that can be restored counts, because a gap may be a jump of the clock. The
+     * newest base is always needed.
      */
     public Optional<Base> oldestNeeded(long keepMillis) {
         long rest = keepMillis;
@@ -218,7 +218,8 @@ public final class Catalog {
             }
             long first = chapter.getBase().getFirstSegment();
             if (rest <= 0 || first == oldest()) {
-                return Optional.of(chapter.getBase()).filter(base -> numbers[0] < first);
+                return Optional.of(chapter.getBase())
+                        .filter(base -> Math.min(numbers[0], oldest()) < first);
             }
         }
         return Optional.empty();

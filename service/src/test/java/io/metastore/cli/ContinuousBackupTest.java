@@ -425,4 +425,20 @@ class ContinuousBackupTest {
         assertThat(tool.err())
                 .contains("warning: the agent did not see the cluster for 6 s", "Revision 12");
     }
+
+    @Test
+    void prune_gives_up_old_files_that_others_have_deleted() throws IOException {
+        Feed feed = tenSeconds();
+        feed.base();
+        feed.puts(4);
+        long first = feed.writer.state().getBase().getFirstSegment();
+        for (int number = 1; number < first; number++) {
+            Files.delete(segment(number));
+        }
+        assertThat(run("backup verify")).isOne();
+        assertThat(run("backup prune", "--keep=1h")).isZero();
+        assertThat(tool.out()).contains("To give up what is damaged");
+        assertThat(run("backup prune", "--keep=2s")).isZero();
+        assertThat(run("backup verify")).as(tool.err()).isZero();
+    }
 }

@@ -58,9 +58,12 @@ public final class BackupPruneCommand implements Callable<Integer> {
     }
 
     private String prune(Location opened, long keepMillis) throws IOException {
-        Optional<Base> oldest = Catalog.read(opened).oldestNeeded(keepMillis);
+        Catalog catalog = Catalog.read(opened);
+        Optional<Base> oldest = catalog.oldestNeeded(keepMillis);
         if (oldest.isEmpty()) {
-            return "Nothing is old enough.\n";
+            return catalog.explainedDamage().isEmpty()
+                    ? "Nothing is old enough.\n"
+                    : "Nothing is old enough. To give up what is damaged, use a --keep that begins after it; see backup list.\n";
         }
         if (!dryRun) {
             opened.keepFrom(oldest.get());
