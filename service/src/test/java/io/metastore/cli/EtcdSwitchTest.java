@@ -170,6 +170,7 @@ final class EtcdSwitchTest {
         BackgroundRun spare = start("follow", 1);
 
         spare.await("complains", () -> spare.run.err().contains("cannot follow: "));
+        assertThat(spare.run.err()).doesNotContain("--endpoints");
     }
 
     @Test

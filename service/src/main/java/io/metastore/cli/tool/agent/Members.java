@@ -62,7 +62,8 @@ public record Members(List<ConnectionOptions> choices, String flagPrefix) implem
             @Override
             public String explain(StatusRuntimeException failure) {
                 String reason = String.valueOf(connection.failure(failure).getMessage());
-                return FLAGS.matcher(reason).replaceAll(flagPrefix + "$1");
+                String own = FLAGS.matcher(reason).replaceAll(flagPrefix + "$1");
+                return flagPrefix.equals("--") ? own : own.replace("--endpoints", "--from");
             }
 
             @Override
