@@ -105,6 +105,7 @@ export default {
   'problem.NO_LEADER': 'The cluster has no leader at the moment.',
   'problem.NEEDS_LEADER': 'This appears when there is a leader again.',
   'problem.TIMEOUT': 'The cluster did not respond in time.',
+  'problem.STUCK': 'This member is stuck. Use another one.',
   'problem.RECOVERING': 'This member waits for a majority of the cluster.',
   'problem.RECOVERING.advice': 'It has started, and shows its data when it has caught up. Start the members that are missing.',
   'problem.LEARNER': 'This member is a learner. Use the console of another member for this.',

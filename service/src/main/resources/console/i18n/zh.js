@@ -102,6 +102,7 @@ export default {
   'problem.NO_LEADER': '集群目前没有领导者。',
   'problem.NEEDS_LEADER': '集群重新选出领导者后，此处会显示内容。',
   'problem.TIMEOUT': '集群未及时响应。',
+  'problem.STUCK': '此成员已停滞。请使用其他成员。',
   'problem.RECOVERING': '此成员正在等待集群的多数成员。',
   'problem.RECOVERING.advice': '它已启动，追上进度后才会显示数据。请启动缺少的成员。',
   'problem.LEARNER': '此成员是学习者。请使用其他成员的控制台。',

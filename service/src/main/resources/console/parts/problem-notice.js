@@ -12,7 +12,7 @@ import {escaped} from './unseen.js';
 /** Codes that have a text of their own; all others show what the member has said. */
 const KNOWN = [
   'UNREACHABLE', 'NO_LEADER', 'NEEDS_LEADER', 'TIMEOUT', 'DRAINING', 'PERMISSION_DENIED', 'COMPACTED',
-  'REVISION_MISMATCH', 'NO_SPACE', 'CORRUPT', 'TOO_LARGE', 'HOST', 'RECOVERING', 'LEARNER', 'STANDBY',
+  'REVISION_MISMATCH', 'NO_SPACE', 'CORRUPT', 'TOO_LARGE', 'HOST', 'RECOVERING', 'LEARNER', 'STANDBY', 'STUCK',
 ];
 
 /** What the user cannot do anything about here is less loud. */

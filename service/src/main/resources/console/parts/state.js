@@ -5,7 +5,7 @@ import {ProblemNotice} from './problem-notice.js';
 
 /** Problems that may end by themselves. */
 const PASSING = [
-  'UNREACHABLE', 'NO_LEADER', 'NEEDS_LEADER', 'TIMEOUT', 'DRAINING', 'RECOVERING', 'TOO_MANY_REQUESTS',
+  'UNREACHABLE', 'NO_LEADER', 'NEEDS_LEADER', 'TIMEOUT', 'DRAINING', 'RECOVERING', 'STUCK', 'TOO_MANY_REQUESTS',
 ];
 const PAUSE_MAX_MILLIS = 15_000;
 
