@@ -85,10 +85,7 @@ public final class SegmentWriter {
      */
     public void add(Changes changes, Position position, AccessVersion access, long usersUntilMillis)
             throws IOException {
-        if (usersUntilMillis != header.getUsersUntilMillis()) {
-            seal();
-            header.setUsersUntilMillis(usersUntilMillis);
-        }
+        usersUntil(usersUntilMillis);
         Changes step = changes.getTimeMillis() == 0 ? changes : mark(changes);
         if (body == null) {
             body = new BufferedOutputStream(new FastGzip(compressed), BUFFER_BYTES);
@@ -110,6 +107,14 @@ public final class SegmentWriter {
             seal();
         } else if (bodyBytes >= SEGMENT_BYTES && !partial) {
             seal();
+        }
+    }
+
+    /** What follows has the users of that time; for 0, those of the cluster. Between revisions. */
+    public void usersUntil(long millis) throws IOException {
+        if (millis != header.getUsersUntilMillis()) {
+            seal();
+            header.setUsersUntilMillis(millis);
         }
     }
 

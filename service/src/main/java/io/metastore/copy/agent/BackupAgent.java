@@ -313,6 +313,11 @@ public final class BackupAgent {
         }
 
         @Override
+        public void usersUntil(long millis) throws IOException {
+            writer.usersUntil(millis);
+        }
+
+        @Override
         public void snapshotFailed(RuntimeException failure) {
             log.failed("take a snapshot", failure);
         }

@@ -46,6 +46,9 @@ public final class Feed implements AutoCloseable {
 
         void mark(Moment moment, Position position) throws IOException;
 
+        /** The steps up to the next mark may lack changes of users after this time. */
+        default void usersUntil(long millis) throws IOException {}
+
         /** It may be asked for again, after a pause. */
         void snapshotFailed(RuntimeException failure);
     }
@@ -260,6 +263,13 @@ public final class Feed implements AutoCloseable {
         @Override
         public void events(Changes step, Position position) throws IOException {
             receiver.events(step, position);
+        }
+
+        @Override
+        public void sighted(FeedReader.Sight now) throws IOException {
+            if (users != null && !users.equals(now.users())) {
+                receiver.usersUntil(Math.max(1, usersMillis));
+            }
         }
 
         @Override

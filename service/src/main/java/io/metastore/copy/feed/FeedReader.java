@@ -55,6 +55,9 @@ final class FeedReader implements AutoCloseable {
     interface Receiver {
         void events(Changes step, Position position) throws IOException;
 
+        /** A mark has been read. Its events follow, which may be those of a long time. */
+        void sighted(Sight sight) throws IOException;
+
         void mark(Sight sight, Position position) throws IOException;
     }
 
@@ -168,8 +171,7 @@ final class FeedReader implements AutoCloseable {
         boolean awaited = sight != null || open != null;
         long wait = awaited ? periodMillis : markDueMillis - host.steadyMillis();
         if (wait <= 0) {
-            sight = look();
-            passMark();
+            readMark();
             return;
         }
         WatchResponse response = watch.next(wait);
@@ -177,11 +179,22 @@ final class FeedReader implements AutoCloseable {
         if (silentMillis > SILENCE_MILLIS_MAX) {
             throw Responses.failure(STALLED);
         }
+        if (!awaited && host.steadyMillis() - markDueMillis > RESPONSE_MILLIS_MAX) {
+            // This process was paused, and the response may be much later than the last mark.
+            readMark();
+        }
         if (response != null) {
             for (WatchResponse each : withLeases(response)) {
                 take(each);
             }
         }
+    }
+
+    private void readMark() throws IOException {
+        Sight now = look();
+        sight = now;
+        receiver.sighted(now);
+        passMark();
     }
 
     /** Each question for new leases costs a round trip, so one serves all that has arrived. */

@@ -10,6 +10,7 @@ import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.PointSearch;
+import io.metastore.continuous.RestorePoint;
 import io.metastore.copy.agent.AgentSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -177,6 +178,25 @@ class AgentTest {
                 .contains("a deleted user may be back");
         source.cluster.snapshotsFrom = -1;
         stage.assertBackedUp(MINUTE);
+    }
+
+    @Test
+    void revisions_that_it_catches_up_with_say_if_their_users_are_missing() throws IOException {
+        start();
+        agent.kill();
+        source.changeUsers();
+        IntStream.range(0, 1500).forEach(i -> source.put("key", 10));
+        source.cluster.bytesPerMilli = 5;
+        agent.start();
+        world.sleep(8 * SECOND);
+        source.cluster.down = true;
+        source.cluster.disconnect();
+        world.sleep(2 * SECOND);
+
+        RestorePoint newest = stage.search().newest();
+        assertThat(newest.revision()).isBetween(900L, 1100L);
+        assertThat(newest.lackOfUsers()).isPresent();
+        assertThat(stage.search().at(500).lackOfUsers()).isPresent();
     }
 
     @Test

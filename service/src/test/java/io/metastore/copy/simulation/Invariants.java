@@ -153,13 +153,15 @@ final class Invariants {
             RestorePoint point = new PointSearch(catalog, 0).at(revision);
             State restored = stage.restore(catalog, point).state();
             assertThat(restored.revision()).isEqualTo(revision);
-            assertThat(
-                            source.had(
-                                    point.lackOfUsers().isEmpty()
-                                            ? restored
-                                            : restored.withoutUsers()))
+            assertThat(source.had(restored.withoutUsers()))
                     .as("%s at %s", restored, point)
                     .isTrue();
+            if (point.lackOfUsers().isEmpty() && !source.had(restored)) {
+                // The mark after it has not been stored.
+                assertThat(source.usersWith(restored, TIME_MILLIS))
+                        .as("%s", point)
+                        .contains(restored.users());
+            }
             count.accept("restores to a revision");
         } catch (LocationException refused) {
             count.accept("restores refused");

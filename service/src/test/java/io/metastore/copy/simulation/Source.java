@@ -98,6 +98,16 @@ final class Source {
         return found;
     }
 
+    /** The users that it has had together with some keys, or up to so long before. */
+    List<String> usersWith(State state, long millis) {
+        int last = moments.size() - 1;
+        while (!moments.get(last).state().withoutUsers().equals(state.withoutUsers())) {
+            last--;
+        }
+        long time = moments.get(last).millis();
+        return between(time - millis, time).stream().map(State::users).toList();
+    }
+
     void restore(Path snapshot) {
         cluster.observer = () -> {};
         cluster.restore(snapshot);
