@@ -12,12 +12,12 @@ source "$here/retry.sh"
 export PYTHONPATH=$here/performance PYTHONDONTWRITEBYTECODE=1
 case ${1:-} in
 speed | large)
-    script=$1
-    [[ $1 == large ]] || script=benchmark
+    script=$here/standby/benchmark.py
+    [[ $1 == speed ]] || script=$here/standby/large.py
     etcd=$("$here/etcd.sh" | tail -n 1)
     load=$(realpath -m "$here/../target/tools/kubeload")
     CGO_ENABLED=0 retry go -C "$here/../go/kubeload" build -mod=readonly -trimpath -o "$load" .
-    exec python3 "$here/standby/$script.py" --etcd "$etcd" --load "$load" "${@:2}"
+    exec python3 "$script" --etcd "$etcd" --load "$load" "${@:2}"
     ;;
 versions)
     (($# > 1)) || set -- versions 3.5 3.6 3.7

@@ -94,7 +94,8 @@ final class SnapshotInstallIT {
                 INSTALL_MAX,
                 () -> {
                     assertThat(client.isWritten(PROGRESS_MAX, "step", "")).isTrue();
-                    long recent = client.status().getRaftIndex() - SNAPSHOT_ENTRIES + RETURN_ENTRIES;
+                    long recent =
+                            client.status().getRaftIndex() - SNAPSHOT_ENTRIES + RETURN_ENTRIES;
                     return cluster.living().stream()
                             .map(SnapshotFolder::new)
                             .allMatch(one -> one.newestIndex() > recent && one.count() == 1);
