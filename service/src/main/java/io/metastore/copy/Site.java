@@ -155,13 +155,20 @@ public final class Site implements AutoCloseable {
 
     /** Like {@link #call}, for several requests to the same member. */
     public <T> T repeat(Supplier<T> requests) {
+        ExplainedFailure wrongPassword = null;
         for (int left = endpoints * (dialer.users() + 1); ; left--) {
             try {
                 return requests.get();
             } catch (StatusRuntimeException e) {
                 ExplainedFailure failure = failed(e);
+                if (EtcdError.AUTH_FAILED.message().equals(e.getStatus().getDescription())) {
+                    wrongPassword = failure;
+                }
                 if (left <= 1 || !isWorthRepeating(e.getStatus())) {
-                    throw failure;
+                    // That says more than the refusal of a client without a user.
+                    throw wrongPassword != null && isWrongUser(e.getStatus())
+                            ? wrongPassword
+                            : failure;
                 }
             }
         }

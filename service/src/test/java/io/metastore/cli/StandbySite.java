@@ -1,6 +1,7 @@
 package io.metastore.cli;
 
 import com.google.protobuf.ByteString;
+import io.grpc.ClientInterceptor;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
@@ -91,6 +92,10 @@ final class StandbySite implements AutoCloseable {
     }
 
     AuthGrpc.AuthBlockingStub authAsRoot(String password) {
+        return auth().withInterceptors(token(password));
+    }
+
+    ClientInterceptor token(String password) {
         var headers = new Metadata();
         headers.put(
                 Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
@@ -100,7 +105,7 @@ final class StandbySite implements AutoCloseable {
                                         .setPassword(password)
                                         .build())
                         .getToken());
-        return auth().withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
+        return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
     void put(String key, String value) {
@@ -132,9 +137,10 @@ final class StandbySite implements AutoCloseable {
     }
 
     /** One step of a switch, as a command that is killed afterwards. */
-    void change(Action action, StandbySite primary) {
+    void change(Action action, StandbySite primary, ClientInterceptor... user) {
         var unused =
                 AdminGrpc.newBlockingStub(channel)
+                        .withInterceptors(user)
                         .changeMode(
                                 ChangeModeRequest.newBuilder()
                                         .setAction(action)

@@ -12,6 +12,7 @@ import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
+import io.metastore.api.etcdserverpb.AuthUserChangePasswordRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
@@ -326,6 +327,8 @@ final class StandbyTest {
                 .contains("compacted up to revision 5", "--backup");
         assertThat(b.revision()).isEqualTo(2);
         assertThat(tool.run("standby", "status", "--endpoints", b.url)).isEqualTo(3);
+        assertThat(tool.run("endpoint", "health", "--endpoints", b.url)).isZero();
+        assertThat(tool.out()).contains("cannot follow any more");
 
         awaitEqual(follow(a, b, "--backup=" + location));
         assertThat(b.status().getState().getObstacle()).isEmpty();
@@ -458,5 +461,57 @@ final class StandbyTest {
         assertThat(tool.out()).containsIgnoringCase("mode").contains("primary", "standby, ");
         assertThat(tool.run("standby", "cancel", "--endpoints=" + a.url, "--work-dir=" + directory))
                 .isOne();
+    }
+
+    @Test
+    void a_new_password_of_the_follower_reaches_the_standby() throws Exception {
+        a.protect("old");
+        Path password = Files.writeString(directory.resolve("password"), "old");
+        var follower = follow(a, b, "--from-user=root", "--from-password-file=" + password);
+        follower.await("has the users", () -> b.status().getAuthEnabled());
+        long sequence = b.status().getState().getSequence();
+        follower.await("has signed in", () -> b.status().getState().getSequence() > sequence);
+
+        // The next epoch has a new connection, and signs in while the standby has the old password.
+        Files.writeString(password, "new");
+        b.change(Action.FOLLOW, a, b.token("old"));
+        var unused =
+                a.authAsRoot("old")
+                        .userChangePassword(
+                                AuthUserChangePasswordRequest.newBuilder()
+                                        .setName("root")
+                                        .setPassword("new")
+                                        .build());
+        follower.await(
+                "has it", () -> b.status().getAuthRevision() == a.status().getAuthRevision());
+        follower.kill();
+
+        var stale = follow(a, b, "--from-user=root:old");
+        stale.await("explains", () -> stale.run.err().contains("give such a one with --user"));
+    }
+
+    @Test
+    void lost_warns_of_keys_from_before_the_promotion_that_the_new_primary_lacks()
+            throws Exception {
+        a.put("both", "1");
+        a.put("undone", "1");
+        equalFollower().kill();
+        assertThat(
+                        tool.run(
+                                "standby",
+                                "promote",
+                                "--endpoints",
+                                b.url,
+                                "--accept-data-loss",
+                                "--allow-two-primaries"))
+                .isZero();
+        try (var restored = new StandbySite(1)) {
+            restored.put("both", "1");
+            restored.put("other", "1");
+            assertThat(run("lost", restored, b)).isZero();
+            assertThat(tool.err())
+                    .contains("1 keys", "such as other", "--after-revision 1")
+                    .doesNotContain("no key is lost");
+        }
     }
 }

@@ -30,8 +30,22 @@ public final class SignIn implements ClientInterceptor {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
+    /** Knows who signs in. Any thread. */
+    @FunctionalInterface
+    public interface Account {
+        /** Is asked each time, so a password may change. */
+        ConnectionOptions.User user();
+
+        /** The last one that the cluster has accepted, for a cluster that lacks the change. */
+        default ConnectionOptions.@Nullable User accepted() {
+            return null;
+        }
+
+        default void accept(ConnectionOptions.User user) {}
+    }
+
     private final Channel channel;
-    private final Supplier<ConnectionOptions.User> user;
+    private final Account account;
     private final Supplier<CallOptions> options;
 
     // The following fields are guarded by this.
@@ -41,13 +55,11 @@ public final class SignIn implements ClientInterceptor {
 
     /**
      * @param channel the connection to sign in on, without this interceptor
-     * @param user is asked each time, so a password may change
      * @param options those of each request to sign in
      */
-    public SignIn(
-            Channel channel, Supplier<ConnectionOptions.User> user, Supplier<CallOptions> options) {
+    public SignIn(Channel channel, Account account, Supplier<CallOptions> options) {
         this.channel = channel;
-        this.user = user;
+        this.account = account;
         this.options = options;
     }
 
@@ -151,10 +163,25 @@ public final class SignIn implements ClientInterceptor {
     private CompletableFuture<String> authenticate() {
         ConnectionOptions.User known;
         try {
-            known = user.get();
+            known = account.user();
         } catch (RuntimeException unreadable) {
             return CompletableFuture.failedFuture(unreadable);
         }
+        return authenticate(known)
+                .exceptionallyCompose(
+                        failure -> {
+                            ConnectionOptions.User former = account.accepted();
+                            return former != null
+                                            && !former.equals(known)
+                                            && Failures.cause(failure)
+                                                    instanceof MetaStoreException e
+                                            && e.is(EtcdError.AUTH_FAILED)
+                                    ? authenticate(former)
+                                    : CompletableFuture.failedFuture(failure);
+                        });
+    }
+
+    private CompletableFuture<String> authenticate(ConnectionOptions.User known) {
         CompletableFuture<AuthenticateResponse> response = new CompletableFuture<>();
         ClientCalls.asyncUnaryCall(
                 channel.newCall(AuthGrpc.getAuthenticateMethod(), options.get()),
@@ -163,7 +190,11 @@ public final class SignIn implements ClientInterceptor {
                         .setPassword(known.password())
                         .build(),
                 new FirstResponse<>(response));
-        return response.thenApply(AuthenticateResponse::getToken)
+        return response.thenApply(
+                        accepted -> {
+                            account.accept(known);
+                            return accepted.getToken();
+                        })
                 .exceptionally(
                         failure -> {
                             if (Failures.cause(failure) instanceof MetaStoreException e

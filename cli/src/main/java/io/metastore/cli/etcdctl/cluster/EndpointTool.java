@@ -249,6 +249,9 @@ public final class EndpointTool {
             StandbyStatusResponse status =
                     call.limited(AdminGrpc.newBlockingStub(channel))
                             .standbyStatus(StandbyStatusRequest.getDefaultInstance());
+            if (!status.getState().getObstacle().isEmpty()) {
+                return "standby that cannot follow any more";
+            }
             return switch (status.getState().getMode()) {
                 case LOADING -> "standby, loading its first copy";
                 case STANDBY ->

@@ -12,7 +12,6 @@ import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolFailure;
-import io.metastore.client.grpc.ConnectionOptions.User;
 import io.metastore.client.grpc.SignIn;
 import io.netty.channel.EventLoopGroup;
 import java.time.Duration;
@@ -53,7 +52,7 @@ public final class Connection implements AutoCloseable {
             Endpoint endpoint,
             boolean hasCertificate,
             NettyChannelBuilder builder,
-            Optional<Supplier<User>> user,
+            Optional<SignIn.Account> user,
             Optional<EventLoopGroup> network) {
         this.endpoint = endpoint;
         this.hasCertificate = hasCertificate;
@@ -62,7 +61,7 @@ public final class Connection implements AutoCloseable {
         this.signedIn = user.map(known -> signedIn(channel, known)).orElse(channel);
     }
 
-    private static Channel signedIn(Channel channel, Supplier<User> user) {
+    private static Channel signedIn(Channel channel, SignIn.Account user) {
         Supplier<CallOptions> limited =
                 () -> CallOptions.DEFAULT.withDeadlineAfter(SIGN_IN_SECONDS_MAX, TimeUnit.SECONDS);
         return ClientInterceptors.intercept(channel, new SignIn(channel, user, limited));

@@ -5,6 +5,8 @@ import io.grpc.stub.AbstractStub;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.client.grpc.ConnectionOptions.User;
+import io.metastore.client.grpc.SignIn;
 import io.metastore.text.GoDuration;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
@@ -23,9 +25,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -84,6 +89,8 @@ public final class ConnectionOptions {
     @Mixin private TlsOptions tls = new TlsOptions();
 
     @Mixin private UserOptions user = new UserOptions();
+
+    private final AtomicReference<@Nullable User> accepted = new AtomicReference<>();
 
     /**
      * The options of a command that reads its flags itself, and signs in itself.
@@ -236,7 +243,7 @@ public final class ConnectionOptions {
                 endpoint.isUnix() ? NioDomainSocketChannel.class : NioSocketChannel.class;
         NettyChannelBuilder builder = builder(endpoint).channelType(type).eventLoopGroup(network);
         return new Connection(
-                endpoint, tls.hasCertificate(), builder, user.user(), Optional.of(network));
+                endpoint, tls.hasCertificate(), builder, account(), Optional.of(network));
     }
 
     /**
@@ -248,8 +255,30 @@ public final class ConnectionOptions {
             return connect(endpoint);
         }
         NettyChannelBuilder builder = builder(endpoint).directExecutor();
-        return new Connection(
-                endpoint, tls.hasCertificate(), builder, user.user(), Optional.empty());
+        return new Connection(endpoint, tls.hasCertificate(), builder, account(), Optional.empty());
+    }
+
+    private Optional<SignIn.Account> account() {
+        return user.user().map(given -> new Remembering(given, accepted));
+    }
+
+    /** A standby learns a new password only from a follower that can still sign in there. */
+    private record Remembering(Supplier<User> given, AtomicReference<@Nullable User> last)
+            implements SignIn.Account {
+        @Override
+        public User user() {
+            return given.get();
+        }
+
+        @Override
+        public @Nullable User accepted() {
+            return last.get();
+        }
+
+        @Override
+        public void accept(User user) {
+            last.set(user);
+        }
     }
 
     private static NettyChannelBuilder to(Endpoint endpoint) {

@@ -2,6 +2,7 @@ package io.metastore.cli.tool.agent;
 
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.EtcdError;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.connection.Connection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
@@ -62,6 +63,10 @@ public record Members(List<ConnectionOptions> choices, String flagPrefix) implem
             @Override
             public String explain(StatusRuntimeException failure) {
                 String reason = String.valueOf(connection.failure(failure).getMessage());
+                if (users() > 1 && reason.endsWith(EtcdError.AUTH_FAILED.message())) {
+                    return reason
+                            + ". A standby has the passwords that its primary had when it last followed; give such a one with --user";
+                }
                 String own = FLAGS.matcher(reason).replaceAll(flagPrefix + "$1");
                 return flagPrefix.equals("--") ? own : own.replace("--endpoints", "--from");
             }

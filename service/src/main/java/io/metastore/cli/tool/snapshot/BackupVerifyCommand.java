@@ -103,10 +103,10 @@ public final class BackupVerifyCommand implements Callable<Integer> {
                 .print(
                         switch (output.form()) {
                             case simple ->
-                                    problems.isEmpty()
-                                            ? "The %s.\nThe backup can be restored.\n"
-                                                    .formatted(age)
-                                            : "";
+                                    (age.isEmpty() ? "" : "The " + age + ".\n")
+                                            + (problems.isEmpty()
+                                                    ? "The backup can be restored.\n"
+                                                    : "");
                             case table -> table.toString();
                             case json -> JsonText.line(summary);
                         });

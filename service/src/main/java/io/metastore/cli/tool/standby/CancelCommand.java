@@ -50,7 +50,8 @@ final class CancelCommand implements Callable<Integer> {
                                 + " has finished its first copy. To make it a primary, use standby switch or standby promote");
             }
             FirstCopy.cancel(site, seen, directory.path());
-            context.console().print("%s is an empty primary.\n".formatted(site));
+            context.console()
+                    .print("%s is an empty primary, with its own users.\n".formatted(site));
             return ExitCode.OK;
         } catch (ImportSender.Displaced e) {
             throw new ToolFailure("a follower has taken over; stop it, and try again", e);

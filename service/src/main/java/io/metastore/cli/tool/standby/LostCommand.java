@@ -20,7 +20,10 @@ import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.copy.Site;
 import io.metastore.copy.feed.PastEvents;
 import io.metastore.copy.follower.Promotions;
+import io.metastore.log.ControlCharacters;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -83,8 +86,14 @@ final class LostCommand implements Callable<Integer> {
             }
             long last = now.getRevision();
             note("changes of users and roles are not shown");
+            boolean agree = after > 0 || agree(sites, common, last);
             if (last <= common) {
-                note("no key is lost: %s is at revision %d".formatted(old, last));
+                note(
+                        "%s: %s is at revision %d"
+                                .formatted(
+                                        agree ? "no key is lost" : "no later key is lost",
+                                        old,
+                                        last));
                 return ExitCode.OK;
             }
             boolean history = PastEvents.read(old, common + 1, last, this::event);
@@ -153,31 +162,71 @@ final class LostCommand implements Callable<Integer> {
         }
     }
 
+    /**
+     * Warns unless the new primary has the keys from before the promotion. An old primary that was
+     * restored has other ones under the same revisions.
+     */
+    private boolean agree(Sites sites, long common, long last) {
+        long count = 0;
+        ByteString first = ByteString.EMPTY;
+        for (List<KeyValue> page = page(sites.source(), last, ByteString.EMPTY);
+                !page.isEmpty();
+                page = page(sites.source(), last, page.get(page.size() - 1).getKey())) {
+            var span =
+                    RangeRequest.newBuilder()
+                            .setKey(page.get(0).getKey())
+                            .setRangeEnd(page.get(page.size() - 1).getKey().concat(Site.ALL))
+                            .setKeysOnly(true)
+                            .setSerializable(true)
+                            .setMaxCreateRevision(common);
+            Map<ByteString, Long> there = new HashMap<>();
+            range(sites.target(), span.build())
+                    .getKvsList()
+                    .forEach(key -> there.put(key.getKey(), key.getModRevision()));
+            for (KeyValue key : page) {
+                long other = there.getOrDefault(key.getKey(), 0L);
+                if (key.getModRevision() <= common
+                        && other <= common
+                        && other != key.getModRevision()) {
+                    first = count++ == 0 ? key.getKey() : first;
+                }
+            }
+        }
+        if (count > 0) {
+            note(
+                    "warning: the new primary lacks %d keys from before the promotion, such as %s. They are not listed. Either it has deleted them since, or the old primary was restored; then list all keys with --after-revision 1"
+                            .formatted(count, ControlCharacters.escaped(first.toStringUtf8())));
+        }
+        return count == 0;
+    }
+
     /** The present keys show what has changed, even if the history is gone. */
     private void printKeys(Site old, long common, long last) {
-        var at = RangeRequest.newBuilder().setRevision(last).setSerializable(true).build();
-        ByteString from = Site.ALL;
-        for (boolean more = true; more; ) {
-            RangeResponse page =
-                    range(
-                            old,
-                            at.toBuilder()
-                                    .setKey(from)
-                                    .setRangeEnd(Site.ALL)
-                                    .setKeysOnly(true)
-                                    .setLimit(PAGE_KEYS)
-                                    .build());
-            for (KeyValue key : page.getKvsList()) {
+        var at = RangeRequest.newBuilder().setRevision(last).setSerializable(true);
+        for (List<KeyValue> page = page(old, last, ByteString.EMPTY);
+                !page.isEmpty();
+                page = page(old, last, page.get(page.size() - 1).getKey())) {
+            for (KeyValue key : page) {
                 if (key.getModRevision() > common) {
-                    KeyValue version =
-                            range(old, at.toBuilder().setKey(key.getKey()).build()).getKvs(0);
+                    KeyValue version = range(old, at.setKey(key.getKey()).build()).getKvs(0);
                     context.console().out().print(FileCommands.line(version));
                     keys++;
                 }
-                from = key.getKey().concat(Site.ALL);
             }
-            more = page.getMore();
         }
+    }
+
+    /** The next keys, without their values. */
+    private static List<KeyValue> page(Site site, long revision, ByteString after) {
+        var request =
+                RangeRequest.newBuilder()
+                        .setRevision(revision)
+                        .setSerializable(true)
+                        .setKey(after.concat(Site.ALL))
+                        .setRangeEnd(Site.ALL)
+                        .setKeysOnly(true)
+                        .setLimit(PAGE_KEYS);
+        return range(site, request.build()).getKvsList();
     }
 
     private static RangeResponse range(Site site, RangeRequest request) {
