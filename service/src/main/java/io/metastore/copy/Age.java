@@ -1,17 +1,35 @@
 package io.metastore.copy;
 
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
 /**
- * The age of the newest moment that a copy has. A clock that jumps makes it too large for a while,
- * but never too small. Any thread.
+ * The age of the newest moment that a copy has. For a moment that this process has seen, a clock
+ * that jumps makes it too large for a while, but never too small. Any thread.
  */
 public final class Age {
+    /** Those of a day, at four in a second. */
+    private static final int WAITING_MAX = 350_000;
+
     private final Host host;
+
+    /** The steady time of the moments that are on their way to the copy, the oldest first. */
+    private final Map<Long, Long> waiting = new LinkedHashMap<>();
+
     private long momentMillis;
     private long seenSteadyMillis;
 
     public Age(Host host) {
         this.host = host;
         this.seenSteadyMillis = host.steadyMillis();
+    }
+
+    /** This process sees a moment now, which the copy will reach later. */
+    public synchronized void expect(long wallMillis) {
+        if (waiting.size() < WAITING_MAX) {
+            waiting.putIfAbsent(wallMillis, host.steadyMillis());
+        }
     }
 
     /**
@@ -21,7 +39,12 @@ public final class Age {
      */
     public synchronized void reached(long wallMillis) {
         if (wallMillis != momentMillis && wallMillis != 0) {
-            seenSteadyMillis = host.steadyMillis();
+            seenSteadyMillis = waiting.getOrDefault(wallMillis, host.steadyMillis());
+            for (Iterator<Long> oldest = waiting.keySet().iterator();
+                    waiting.containsKey(wallMillis);
+                    oldest.remove()) {
+                oldest.next();
+            }
         }
         momentMillis = wallMillis;
     }

@@ -28,12 +28,12 @@ public final class AgentStatus implements Health {
     final AtomicLong spoolBytes = new AtomicLong();
     final AtomicLong gaps = new AtomicLong();
     final AtomicLong timelines = new AtomicLong();
+    final Age age;
     final AgentLog log;
     volatile boolean writing;
 
     private final Host host;
     private final AgentSettings settings;
-    private final Age age;
     private volatile SegmentHeader newest = SegmentHeader.getDefaultInstance();
     private volatile @Nullable Finding finding;
 

@@ -55,6 +55,7 @@ final class Uploader implements SegmentWriter.Target, AutoCloseable {
     @Override
     public void accept(SegmentHeader header, byte[] file) {
         long now = host.steadyMillis();
+        status.age.expect(header.getLastMark().getTimeMillis());
         spool.add(new Sealed(header, now), UnsafeByteOperations.unsafeWrap(file));
         sealedMillis = now;
     }

@@ -20,12 +20,12 @@ public final class FollowerStatus implements Health, Epoch.Observer {
     private static final long PROGRESS_MILLIS = 10_000;
 
     final AgentLog log;
+    final Age lag;
     final long spoolBytesMax;
     final AtomicLong spoolBytes = new AtomicLong();
     volatile boolean importing;
 
     private final Host host;
-    private final Age lag;
     private volatile StandbyStatusResponse standby = StandbyStatusResponse.getDefaultInstance();
     private volatile long progressMillis;
 

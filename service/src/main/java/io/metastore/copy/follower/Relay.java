@@ -173,6 +173,7 @@ final class Relay implements AutoCloseable {
 
         @Override
         public void mark(Feed.Moment moment, Position position) {
+            status.lag.expect(moment.mark().getTimeMillis());
             add(
                     Epoch.claimed(moment.mark(), moment.usersUntilMillis()),
                     new Place(position, moment.users()));

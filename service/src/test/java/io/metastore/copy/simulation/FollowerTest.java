@@ -165,6 +165,26 @@ class FollowerTest {
     }
 
     @Test
+    void a_clock_that_is_set_back_does_not_make_old_changes_recent() {
+        start();
+        stage.standby.mute = true;
+        for (int seconds = 0; seconds < 120; seconds++) {
+            source.put("key/large", 10_000);
+            world.sleep(SECOND);
+        }
+        stage.standby.bytesPerMilli = 20;
+        stage.standby.mute = false;
+        stage.standby.replicate();
+        while (source.now().revision() - stage.standbyState().revision() > 15) {
+            follower.machine.aheadMillis = 0;
+            follower.machine.aheadMillis =
+                    state().getMarkUnixMillis() - follower.machine.wallMillis();
+            assertThat(follower.isReady()).isFalse();
+            world.sleep(100);
+        }
+    }
+
+    @Test
     void what_is_too_large_for_one_response_of_etcd_comes_in_fragments() {
         start();
         follower.kill();
