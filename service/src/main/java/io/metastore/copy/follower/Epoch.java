@@ -177,9 +177,7 @@ public final class Epoch implements AutoCloseable {
 
     /** The time of a mark says that the standby has all of that moment, and that includes users. */
     static Changes claimed(Changes mark, long usersUntilMillis) {
-        return usersUntilMillis == 0 || mark.hasAccess()
-                ? mark
-                : mark.toBuilder().clearTimeMillis().build();
+        return usersUntilMillis == 0 ? mark : mark.toBuilder().clearTimeMillis().build();
     }
 
     /** Waits until the standby has all that was sent. */

@@ -152,6 +152,20 @@ class FollowerTest {
     }
 
     @Test
+    void a_snapshot_with_users_that_have_changed_again_does_not_make_it_ready() {
+        start();
+        source.cluster.bytesPerMilli = 3;
+        source.changeUsers();
+        world.sleep(2 * SECOND);
+        String between = source.now().users();
+        source.changeUsers();
+        stage.await("the first change", MINUTE, () -> stage.standbyState().users().equals(between));
+        world.sleep(SECOND);
+        assertThat(follower.isReady()).isFalse();
+        stage.assertFollowed(2 * MINUTE);
+    }
+
+    @Test
     void a_clock_that_was_ahead_does_not_hide_a_dead_source() {
         follower.machine.aheadMillis = 30 * DAY;
         start();
