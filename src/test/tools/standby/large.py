@@ -1,7 +1,8 @@
 """Measures a standby and a continuous backup of etcd with much data: the first copy, and a large deletion. Each cluster
 has one member. etcd has TLS, users and tokens of five minutes, and the link to it has a round trip of 40 ms.
 
-During the first copy, etcd takes 500 writes per second and compacts every minute.
+During the first copy, etcd takes 500 writes per second and compacts every minute. The time of a deletion counts from
+when etcd has carried it out.
 The exit code is 1 if something has failed. A missed goal does not change it.
 """
 
@@ -16,7 +17,7 @@ from pathlib import Path
 
 import load
 import sites
-from cluster import Cluster, Member, Setup
+from cluster import Cluster, Failure, Member, Setup
 from main import describe, positive
 from relay import Relay
 from report import Report, Row
@@ -107,14 +108,20 @@ def measure_deletion(both: Sites, keys: int) -> None:
     target = both.target
     both.follow()
     with backing_up(both) as agent:
-        deletion = both.source.ask("del", "--prefix", "/registry/")
+        count = ["get", "--prefix", "/registry/", "--limit", 1]
+        expect("keys", both.source.ask(*count)["count"], keys)
+        revision = both.revision(both.source) + 1
+        # etcd gives up the response after seven seconds, but not the deletion.
+        with contextlib.suppress(Failure):
+            both.source.etcdctl("del", "--prefix", "/registry/")
+        until("etcd has deleted them", lambda: int(both.source.status()["header"]["revision"]) == revision)
         deleted = time.monotonic()
-        expect("deleted keys", deletion["deleted"], keys)
+        expect("keys that are left", both.source.ask(*count).get("count", 0), 0)
         waiting = {"deletion-standby": (both.follower, "follower_revision"), "deletion-backup": (agent, "backup_restorable_revision")}
 
         def arrived() -> bool:
             for row, (process, name) in list(waiting.items()):
-                if metric(process, name) >= deletion["header"]["revision"]:
+                if metric(process, name) >= revision:
                     target.add(row, time.monotonic() - deleted)
                     del waiting[row]
             return not waiting
