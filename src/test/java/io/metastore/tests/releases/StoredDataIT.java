@@ -154,7 +154,7 @@ final class StoredDataIT {
         }
         assertThat(Tool.METASTORE.run(List.of("backup", "list", location.toString(), key)))
                 .contains("to " + revision)
-                .doesNotContain("timeline 2", "are missing");
+                .doesNotContain("timeline 2", "gap: revision");
         Tool.METASTORE.run(List.of("backup", "verify", location.toString(), key));
     }
 
