@@ -32,7 +32,7 @@ public record BucketShelf(String url, ObjectStore store) implements Shelf {
     @Override
     public boolean exists(String name) {
         try {
-            return store.exists(object(name));
+            return store.isReadable(object(name));
         } catch (ObjectStoreException e) {
             throw explained(e);
         }

@@ -16,7 +16,6 @@ import software.amazon.awssdk.core.sync.ResponseTransformer;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
-import software.amazon.awssdk.services.s3.model.InvalidObjectStateException;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
@@ -61,8 +60,20 @@ public final class ObjectStore implements AutoCloseable {
                 StoreClients.client(settings, stallMax), new Requests(new ErrorMessages(settings)));
     }
 
-    /** Whether the object exists. */
+    /** Whether the object exists, even if it is archived. */
     public boolean exists(ObjectLocation location) {
+        try {
+            return isReadable(location);
+        } catch (ObjectStoreException e) {
+            if (e.isArchived()) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    /** False if the object does not exist. Fails for an archived one, as reading it would. */
+    public boolean isReadable(ObjectLocation location) {
         // Do not use HEAD, because its responses contain no error details.
         return requests.send(location, READ, () -> hasFirstByte(location));
     }
@@ -74,7 +85,7 @@ public final class ObjectStore implements AutoCloseable {
         } catch (NoSuchKeyException e) {
             return false;
         } catch (S3Exception e) {
-            if (e.statusCode() == NO_SUCH_RANGE || e instanceof InvalidObjectStateException) {
+            if (e.statusCode() == NO_SUCH_RANGE) {
                 return true;
             }
             throw e;

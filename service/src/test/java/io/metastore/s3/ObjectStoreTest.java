@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.SavedAs;
+import io.metastore.continuous.BucketShelf;
+import io.metastore.continuous.LocationException;
 import io.metastore.tls.Identity;
 import io.metastore.tls.issue.CertificateAuthority;
 import io.metastore.tls.issue.CertificateProfile;
@@ -279,6 +281,12 @@ final class ObjectStoreTest {
                     .matches(e -> e instanceof ObjectStoreException s3 && s3.isArchived());
             aws.respondOnce(403, element("Error", error));
             assertThat(store.exists(OBJECT)).isTrue();
+
+            // The agent asks this about the files of its newest point.
+            aws.respondOnce(403, element("Error", error));
+            assertThatThrownBy(() -> new BucketShelf("s3://backups/prod", store).exists("base"))
+                    .isInstanceOf(LocationException.class)
+                    .hasMessageContaining("storage class DEEP_ARCHIVE");
         }
     }
 
