@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Prints the versions of MetaStore and of the corresponding etcd release. */
-@Command(name = "version")
+@Command(name = "version", description = "Prints the versions of MetaStore and of its API.%n")
 final class VersionCommand implements Callable<Integer> {
     private final Console console;
 
@@ -18,6 +18,12 @@ final class VersionCommand implements Callable<Integer> {
             paramLabel = "LEVEL",
             description = "Fail if this program cannot run in a cluster of this level.")
     private int requiredLevel;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help.")
+    boolean help;
 
     VersionCommand(Console console) {
         this.console = console;
