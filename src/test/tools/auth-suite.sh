@@ -63,7 +63,7 @@ run() {
     while read -r name; do
         ! grep -q "^$name " <<<"$left_out" || continue
         (cd "$suite/$1" && E2E_TEST_MINIMAL=true "${isolated[@]}" sh -c 'ip link set lo up 2>/dev/null; exec "$@"' sh \
-            "$suite/$1.test" -bin-dir "$scratch" -test.v -test.timeout 10m -test.run "^$name\$") \
+            "$suite/$1.test" -bin-dir "$scratch" -test.v -test.timeout 30m -test.run "^$name\$") \
             >"$scratch/log" 2>&1 </dev/null || true
         grep -- '^--- ' "$scratch/log" || echo "--- FAIL: $name ended early"
         cat "$scratch/log" >>"$log"

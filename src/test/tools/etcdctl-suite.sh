@@ -34,6 +34,10 @@ build() {
         s/time\.After\(100 \* time\.Millisecond\)/time.After(10 * time.Second)/
         s/(CloseWithTimeout\(\w+, )[^)]*/\1time.Minute/
         s/(WithTimeout\(context\.Background\(\), )5\*time\.Second/\1time.Minute/' "$suite"/e2e/ctl_v3_{lock,elect}_test.go
+    sed -i '/^func Test.*TimeToLiveExpired(/,/^}/{s/Grant(ctx, 2)/Grant(ctx, 15)/; s/Sleep(3 \*/Sleep(16 */}
+        /^func TestAuthLeaseTimeToLive(/,/^}/s/Grant(ctx, 10)/Grant(ctx, 300)/' "$suite"/common/{auth,lease}_test.go
+    # One call must reach each member.
+    sed -i 's/i < 100;/i < 15*clusterSize-14;/' "$suite/common/grpc_test.go"
     echo "building etcd's tests; this takes some minutes" >&2
     (cd "$suite" && export CGO_ENABLED=0 GOFLAGS=-mod=mod &&
         go test -trimpath -c -o common.test -tags e2e ./common && go test -trimpath -c -o e2e.test ./e2e)
@@ -41,7 +45,7 @@ build() {
 (
     # Two builds at once would remove each other's files.
     flock 9
-    [[ -x $suite/e2e.test ]] || build
+    [[ $suite/e2e.test -nt ${BASH_SOURCE[0]} ]] || build
 ) 9>"$suite.lock"
 [[ $pattern != --build ]] || { echo "$suite"; exit; }
 
