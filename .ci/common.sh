@@ -26,6 +26,14 @@ need_root() {
   ((EUID == 0)) || { echo "this tier needs root: $1" >&2; exit 1; }
 }
 
+# Prints the home of a Java 25.
+java_25() {
+  local installed=(/usr/lib/jvm/*25*) home
+  home=${JAVA25_HOME:-${installed[0]}}
+  [ -x "$home/bin/java" ] || { echo "this tier needs a Java 25: set JAVA25_HOME" >&2; exit 1; }
+  echo "$home"
+}
+
 # need_packages PACKAGE...: installs those of Debian that are missing.
 need_packages() {
   ! dpkg -s "$@" >/dev/null 2>&1 || return 0
