@@ -17,7 +17,7 @@ from pathlib import Path
 
 import load
 import sites
-from cluster import Cluster, Failure, Member, Setup
+from cluster import Cluster, Failure, Member, Setup, cpu_seconds
 from main import describe, positive
 from relay import Relay
 from report import Report, Row
@@ -27,12 +27,20 @@ ROUND_TRIP_SECONDS = 0.04
 USER = "root:secret"
 QUOTA = ["--quota-backend-bytes", 16 * 2**30]
 VALUE_BYTES = 2000
+# What such a value takes in the pages of etcd's database.
+STORED_BYTES = 4400
 SECONDS_MAX = 1800
 ROWS = [Row(key, label, goal, goal) for key, label, goal in [
-    ("copy", "First copy, from the start of the follower until the standby has it, MB of values per second", "≥ 50"),
+    ("database", "The database of etcd, MB", ""),
+    ("download", "From the start of the follower until it has that file, MB per second", ""),
+    ("copy", "Until the standby has loaded it, MB per second", "≥ 50"),
+    ("cpu-source", "CPU time until then, s: etcd", ""),
+    ("cpu-follower", "The follower", ""),
+    ("cpu-standby", "The standby", ""),
     ("caught-up", "From the start until it has caught up, s", ""),
     ("follower", "Peak memory of the follower, MB", "≤ 200"),
-    ("agent", "Peak memory of the agent for a base of that size, MB", "≤ 200"),
+    ("base", "From the start of the agent until it has stored a base of that size, MB per second", "≥ 50"),
+    ("agent", "Peak memory of the agent, MB", "≤ 200"),
     ("deletion-standby", "A deletion is in the standby after, s", "≤ 30"),
     ("deletion-backup", "It is in the backup after, s", "≤ 30"),
     ("deletion-follower", "Peak memory of the follower with it, MB", "≤ 200"),
@@ -88,20 +96,31 @@ def backing_up(both: Sites) -> Iterator[Member]:
         agent.kill()
 
 
-def measure_first_copy(both: Sites, megabytes: int) -> None:
+def measure_first_copy(both: Sites) -> None:
     source, target, follower = both.source, both.target, both.follower
-    with load.kubeload(source, ["-rate", 500, "-compact", "1m"], 2 * SECONDS_MAX) as (_, stop):
-        began = time.monotonic()
+    with load.kubeload(source, ["-rate", 500, "-compact", "1m", "-at", "1s"], 2 * SECONDS_MAX) as (line, stop):
+        line()
+        megabytes = int(source.status()["dbSize"]) / 1e6
+        target.add("database", megabytes)
+        began, source_cpu, target_cpu = time.monotonic(), source.cpu_seconds(), target.cpu_seconds()
         both.start_follower()
+        until("the follower has the file", lambda: follower.pid() and "loading revision" in follower.log.read_text(), SECONDS_MAX)
+        target.add("download", megabytes / (time.monotonic() - began))
         until("the standby has its copy", lambda: metric(follower, "follower_revision") > 1, SECONDS_MAX)
         target.add("copy", megabytes / (time.monotonic() - began))
+        target.add("cpu-source", source.cpu_seconds() - source_cpu)
+        target.add("cpu-follower", cpu_seconds(follower.pid()))
+        target.add("cpu-standby", target.cpu_seconds() - target_cpu)
         until("the standby has caught up", lambda: metric(follower, "follower_lag_seconds") < 2, SECONDS_MAX)
         target.add("caught-up", time.monotonic() - began)
+        target.add("follower", follower.resident_bytes(peak=True) / 1e6)
+        expect("snapshots for the first copy", follower.log.read_text().count("taking a snapshot"), 1)
+        follower.kill()
+        began = time.monotonic()
         with backing_up(both) as agent:
+            target.add("base", megabytes / (time.monotonic() - began))
             target.add("agent", agent.resident_bytes(peak=True) / 1e6)
         stop()
-    target.add("follower", follower.resident_bytes(peak=True) / 1e6)
-    expect("snapshots for the first copy", follower.log.read_text().count("taking a snapshot"), 1)
 
 
 def measure_deletion(both: Sites, keys: int) -> None:
@@ -132,15 +151,18 @@ def measure_deletion(both: Sites, keys: int) -> None:
 
 def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
     report.facts = describe(setup)
-    with two_sites(setup, report, options.deleted, 100) as both:
-        measure_deletion(both, options.deleted)
-    with two_sites(setup, report, options.megabytes * 10**6 // VALUE_BYTES, VALUE_BYTES) as both:
-        measure_first_copy(both, options.megabytes)
+    if options.only != "copy":
+        with two_sites(setup, report, options.deleted, 100) as both:
+            measure_deletion(both, options.deleted)
+    if options.only != "deletion":
+        with two_sites(setup, report, options.megabytes * 10**6 // STORED_BYTES, VALUE_BYTES) as both:
+            measure_first_copy(both)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser("standby.sh large", description=__doc__)
-    parser.add_argument("--megabytes", type=positive, default=2000, metavar="N", help="of values in the first copy (2000)")
+    parser.add_argument("--megabytes", type=positive, default=2000, metavar="N", help="of etcd's database in the first copy (2000)")
+    parser.add_argument("--only", choices=["copy", "deletion"], help="one of the two measurements")
     parser.add_argument("--deleted", type=positive, default=500_000, metavar="N", help="keys, a multiple of 400 (500000)")
     for supplied in "--etcd", "--load":
         parser.add_argument(supplied, type=Path, required=True, help=argparse.SUPPRESS)
