@@ -32,6 +32,7 @@ STORED_BYTES = 4400
 SECONDS_MAX = 1800
 ROWS = [Row(key, label, goal, goal) for key, label, goal in [
     ("database", "The database of etcd, MB", ""),
+    ("etcdctl", "For comparison, `etcdctl snapshot save` over the same link, MB per second", ""),
     ("download", "From the start of the follower until it has that file, MB per second", ""),
     ("copy", "Until the standby has loaded it, MB per second", "≥ 50"),
     ("cpu-source", "CPU time until then, s: etcd", ""),
@@ -98,16 +99,24 @@ def backing_up(both: Sites) -> Iterator[Member]:
 
 def measure_first_copy(both: Sites) -> None:
     source, target, follower = both.source, both.target, both.follower
+
+    def megabytes() -> float:
+        return int(source.status()["dbSize"]) / 1e6
+
     with load.kubeload(source, ["-rate", 500, "-compact", "1m", "-at", "1s"], 2 * SECONDS_MAX) as (line, stop):
         line()
-        megabytes = int(source.status()["dbSize"]) / 1e6
-        target.add("database", megabytes)
+        target.add("database", megabytes())
+        size, began = megabytes(), time.monotonic()
+        source.etcdctl("snapshot", "save", target.directory / "etcdctl.db", at=both.link[0])
+        target.add("etcdctl", size / (time.monotonic() - began))
+        (target.directory / "etcdctl.db").unlink()
+        size = megabytes()
         began, source_cpu, target_cpu = time.monotonic(), source.cpu_seconds(), target.cpu_seconds()
         both.start_follower()
         until("the follower has the file", lambda: follower.pid() and "loading revision" in follower.log.read_text(), SECONDS_MAX)
-        target.add("download", megabytes / (time.monotonic() - began))
+        target.add("download", size / (time.monotonic() - began))
         until("the standby has its copy", lambda: metric(follower, "follower_revision") > 1, SECONDS_MAX)
-        target.add("copy", megabytes / (time.monotonic() - began))
+        target.add("copy", size / (time.monotonic() - began))
         target.add("cpu-source", source.cpu_seconds() - source_cpu)
         target.add("cpu-follower", cpu_seconds(follower.pid()))
         target.add("cpu-standby", target.cpu_seconds() - target_cpu)
@@ -116,9 +125,9 @@ def measure_first_copy(both: Sites) -> None:
         target.add("follower", follower.resident_bytes(peak=True) / 1e6)
         expect("snapshots for the first copy", follower.log.read_text().count("taking a snapshot"), 1)
         follower.kill()
-        began = time.monotonic()
+        size, began = megabytes(), time.monotonic()
         with backing_up(both) as agent:
-            target.add("base", megabytes / (time.monotonic() - began))
+            target.add("base", size / (time.monotonic() - began))
             target.add("agent", agent.resident_bytes(peak=True) / 1e6)
         stop()
 
