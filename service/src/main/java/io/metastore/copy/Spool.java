@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -62,20 +63,64 @@ public final class Spool<T> implements AutoCloseable {
 
     public void add(T label, ByteString content) {
         long size = Math.max(ITEM_BYTES_MIN, content.size());
-        Path file = directory.resolve(Long.toString(++added));
         // An empty spool takes anything, so that a full disk does not stop the feed.
-        boolean kept = items.isEmpty() || bytes.get() + size <= MEMORY_BYTES;
-        if (!kept) {
-            try (OutputStream out = host.create(file)) {
-                content.writeTo(out);
+        if (items.isEmpty() || bytes.get() + size <= MEMORY_BYTES) {
+            add(new Item<>(label, size, directory, content));
+        } else {
+            try (var draft = new Draft()) {
+                draft.write(content);
+                draft.add(label);
+            }
+        }
+    }
+
+    private void add(Item<T> item) {
+        grow(item.bytes());
+        items.add(item);
+        signal.raise();
+    }
+
+    /** An item that goes to the disk part by part. Closing drops it, unless it has been added. */
+    public final class Draft implements AutoCloseable {
+        private final Path file = directory.resolve(Long.toString(++added));
+        private @Nullable OutputStream out;
+        private long size;
+
+        public void write(ByteString part) {
+            try {
+                out = out == null ? host.create(file) : out;
+                part.writeTo(out);
+                size += part.size();
             } catch (IOException e) {
-                var unused = file.toFile().delete();
                 throw noRoom(directory, e);
             }
         }
-        grow(size);
-        items.add(new Item<>(label, size, file, kept ? content : null));
-        signal.raise();
+
+        public long size() {
+            return size;
+        }
+
+        public void add(T label) {
+            try {
+                Objects.requireNonNull(out).close();
+            } catch (IOException e) {
+                throw noRoom(directory, e);
+            }
+            out = null;
+            Spool.this.add(new Item<>(label, Math.max(ITEM_BYTES_MIN, size), file, null));
+        }
+
+        @Override
+        public void close() {
+            if (out != null) {
+                try {
+                    out.close();
+                } catch (IOException unwritten) {
+                    // Nobody reads it.
+                }
+                var unused = file.toFile().delete();
+            }
+        }
     }
 
     /** Explains why a temporary file cannot be written. */

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class Relay implements AutoCloseable {
     private static final long RETRY_MILLIS = 250;
     private static final int BATCH_BYTES = 1 << 20;
+    private static final int LARGE_BYTES = 4 << 20;
 
     private final Site source;
     private final Host host;
@@ -116,6 +117,10 @@ final class Relay implements AutoCloseable {
         /** The end of the last complete step in the batch. */
         private int completeBytes;
 
+        /** A large revision waits on the disk, unless that has just failed. */
+        private Spool<Place>.@Nullable Draft draft;
+
+        private boolean diskFails;
         private Place reached;
         private Place spooled;
 
@@ -163,6 +168,11 @@ final class Relay implements AutoCloseable {
                 // The source may be gone for good, so what has been read must not wait.
                 flush();
                 throw e;
+            } finally {
+                if (draft != null) {
+                    draft.close();
+                    draft = null;
+                }
             }
         }
 
@@ -191,17 +201,44 @@ final class Relay implements AutoCloseable {
 
         private void add(Changes step, Place after) {
             batch = batch.concat(ImportSender.delimited(step));
-            if (batch.size() - completeBytes > StandbyStore.WAITING_BYTES_MAX) {
-                throw new Epoch.Rejected(
-                        "one revision is larger than %d MiB"
-                                .formatted(StandbyStore.WAITING_BYTES_MAX >> 20));
-            }
-            if (!step.getPartial()) {
+            long openBytes = batch.size() - completeBytes + (draft == null ? 0 : draft.size());
+            requireImportable(openBytes);
+            if (draft != null || (openBytes > LARGE_BYTES && step.getPartial() && !diskFails)) {
+                addToDraft(step.getPartial(), after);
+            } else if (!step.getPartial()) {
+                diskFails &= openBytes <= LARGE_BYTES;
                 completeBytes = batch.size();
                 reached = after;
                 if (spool.isShort() || completeBytes >= BATCH_BYTES) {
                     flush();
                 }
+            }
+        }
+
+        private void addToDraft(boolean partial, Place after) {
+            ByteString open = batch.substring(completeBytes);
+            flush();
+            Spool<Place>.Draft revision = draft == null ? spool.new Draft() : draft;
+            draft = revision;
+            try {
+                revision.write(open);
+                if (!partial) {
+                    revision.add(after);
+                    draft = null;
+                    reached = after;
+                    spooled = after;
+                }
+            } catch (ExplainedFailure noRoom) {
+                diskFails = true;
+                throw noRoom;
+            }
+        }
+
+        private static void requireImportable(long revisionBytes) {
+            if (revisionBytes > StandbyStore.WAITING_BYTES_MAX) {
+                throw new Epoch.Rejected(
+                        "one revision is larger than %d MiB"
+                                .formatted(StandbyStore.WAITING_BYTES_MAX >> 20));
             }
         }
 

@@ -207,4 +207,15 @@ class FollowerTest {
         stage.assertFollowed(2 * MINUTE);
         assertThat(follower.lines).anyMatch(line -> line.contains("exceeds maximum size"));
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_large_revision_waits_on_the_disk_unless_that_is_full(boolean full) {
+        start();
+        follower.machine.diskFull = full;
+        source.putAll("large/", 6, 1 << 20);
+        stage.assertFollowed(2 * MINUTE);
+        assertThat(follower.lines.stream().anyMatch(line -> line.contains("--work-dir")))
+                .isEqualTo(full);
+    }
 }
