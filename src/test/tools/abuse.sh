@@ -4,7 +4,7 @@
 #   abuse.sh [--etcd] [--seconds S] [--heap MB] [--only KIND]...
 #   abuse.sh --handshakes [--seconds S]    floods a member with handshakes of TLS while another client connects
 #   abuse.sh --check [--only KIND]...      each kind until it has met its limit; the other client's median may be a second
-#   abuse.sh --check --strict [--only KIND]...    with all force, and its p99 may be 100 ms
+#   abuse.sh --check --strict [--only KIND]...    with all force, and its p99 may be 100 ms, or that on etcd
 #
 #   --etcd        abuses a real etcd instead, for comparison
 #   --seconds S   time for each kind, 10 by default

@@ -10,6 +10,7 @@ import os
 import re
 import resource
 import statistics
+import subprocess
 import sys
 import time
 
@@ -140,16 +141,25 @@ def attempt(together, port, strict, token):
         abuse.await_closed(port)
 
 
+def p99_on_etcd(kind):
+    """Others may wait as long as they would there. 0 if etcd has not survived it."""
+    command = [os.path.dirname(__file__) + ".sh", "--etcd", "--seconds", str(STRICT_SECONDS), "--only", kind]
+    table = subprocess.run(command, capture_output=True, text=True, check=False).stdout
+    return next((float(row.split("|")[5]) for row in table.splitlines() if row.startswith(f"| {kind} |")), 0)
+
+
 def check(together, port, strict=False, token=None):
     """Returns how long another client has waited, or raises Harm."""
     millis_max = STRICT_P99_MILLIS_MAX if strict else MEDIAN_MILLIS_MAX
     for number in range(1, ATTEMPTS + 1):
+        if strict and number == 2:
+            millis_max = max(millis_max, p99_on_etcd(*together))
         millis = attempt(together, port, strict, token)
         median, p99 = (statistics.quantiles(millis, n=100, method="inclusive")[part - 1] for part in (50, 99))
         waits = f"{len(millis)} calls, median {median:.0f} ms, p99 {p99:.0f} ms, longest {max(millis):.0f} ms"
         if (p99 if strict else median) <= millis_max:
-            return f"{waits}, attempt {number}"
-    raise Harm(f"others have waited more than {millis_max} ms in {ATTEMPTS} attempts; the last had {waits}")
+            return f"{waits}, attempt {number}" + (f"; {millis_max:.0f} ms on etcd" if strict and p99 > STRICT_P99_MILLIS_MAX else "")
+    raise Harm(f"others have waited more than {millis_max:.0f} ms in {ATTEMPTS} attempts; the last had {waits}")
 
 
 def main():

@@ -1,6 +1,7 @@
 """Requests to the JSON gateway that prepare an abuse."""
 
 import json
+import urllib.error
 import urllib.request
 
 ROOT = {"name": "root", "password": "right"}
@@ -28,5 +29,9 @@ def compact(port):
 def post(port, path, body, token=None):
     request = urllib.request.Request(f"http://127.0.0.1:{port}/v3/{path}", json.dumps(body).encode(),
                                      {"Authorization": token} if token else {})
-    with urllib.request.urlopen(request, timeout=60) as answer:
-        return json.load(answer)
+    try:
+        with urllib.request.urlopen(request, timeout=60) as answer:
+            return json.load(answer)
+    except urllib.error.HTTPError as refusal:
+        refusal.add_note(refusal.read().decode())
+        raise

@@ -161,7 +161,15 @@ def hpack_bomb(port, running):
 def unread_answers(port, running):
     """Asks for a megabyte again and again, and reads nothing."""
     text = base64.b64encode(bytes(1_000_000)).decode()
-    gateway.post(port, "kv/put", {"key": "YWJ1c2U=", "value": text})
+    # The member may still be dropping the calls of the attempt before, which hold its memory for large requests.
+    for left in reversed(range(10)):
+        try:
+            gateway.post(port, "kv/put", {"key": "YWJ1c2U=", "value": text})
+            break
+        except OSError:
+            if not left:
+                raise
+            time.sleep(1)
     connections = [connect(port, start()) for _ in range(50)]
     for stream in range(1, 2 * UNREAD_ANSWERS, 2):
         for connection in connections:

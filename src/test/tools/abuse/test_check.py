@@ -57,6 +57,14 @@ class CheckTest(unittest.TestCase):
         harm = "; " + self.harm(only_connects, *kinds.KINDS)
         self.assertEqual([kind for kind in kinds.KINDS if f"; {kind}: " not in harm], [])
 
+    @mock.patch.object(check, "attempt", lambda *_: [300.0] * 20)
+    def test_others_may_wait_as_long_as_on_etcd(self) -> None:
+        with mock.patch.object(check, "p99_on_etcd", return_value=300):
+            self.assertIn("300 ms on etcd", check.check(["pings"], PORT, True))
+        with mock.patch.object(check, "p99_on_etcd", return_value=299), self.assertRaisesRegex(check.Harm, "more than 299 ms"):
+            check.check(["pings"], PORT, True)
+
+    @mock.patch.object(check, "p99_on_etcd", lambda _: 0)
     def test_only_slow_attempts_fail_and_one_in_time_passes(self) -> None:
         one_slow_call, slow, fast = [1.0] * 19 + [900.0], [1001.0] * 20, [100.0] * 20
         for strict, millis in (False, slow), (True, one_slow_call):
