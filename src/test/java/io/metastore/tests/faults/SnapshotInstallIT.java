@@ -58,7 +58,7 @@ final class SnapshotInstallIT {
      * A cluster whose last follower does not run and has missed more than the log contains. The
      * others have written all due snapshots.
      */
-    private Cluster withMemberAway(int victim) {
+    private Cluster withMemberAway(int victim, boolean withLease) {
         Cluster cluster =
                 launcher.steady()
                         .start(
@@ -68,7 +68,9 @@ final class SnapshotInstallIT {
                                 "20");
         Filler filler = new Filler(random, PUTS_PER_TXN);
         filler.fill(cluster.client(), "before/", TXNS_BEFORE);
-        Await.answer(() -> cluster.client().lease().leaseGrant(grant(600)));
+        if (withLease) {
+            Await.answer(() -> cluster.client().lease().leaseGrant(grant(600)));
+        }
         cluster.member(victim).kill();
         Client other = cluster.followers().get(0).client();
         filler.fill(other, "away/", TXNS_WHILE_AWAY);
@@ -104,7 +106,7 @@ final class SnapshotInstallIT {
 
     @Test
     void a_member_killed_half_way_through_a_snapshot_continues_and_ends_up_equal() {
-        Cluster cluster = withMemberAway(2);
+        Cluster cluster = withMemberAway(2, true);
         Member away = cluster.member(2);
         SnapshotFolder folder = new SnapshotFolder(away);
         long before = folder.newestIndex();
@@ -143,7 +145,8 @@ final class SnapshotInstallIT {
 
     @Test
     void a_damaged_snapshot_is_refused_by_name() {
-        Cluster cluster = withMemberAway(1);
+        // The clock of a lease would add entries, and soon replace the damaged snapshot.
+        Cluster cluster = withMemberAway(1, false);
         Member away = cluster.member(1);
         keepNextSnapshotsAway(cluster);
         List<Path> damaged =
