@@ -32,7 +32,7 @@ public final class Spool<T> implements AutoCloseable {
     /**
      * Something that waits.
      *
-     * @param content null if it is in the file
+     * @param content null if it is in the file, which means nothing otherwise
      */
     public record Item<T>(T label, long bytes, Path file, @Nullable ByteString content) {
         public InputStream open() throws IOException {

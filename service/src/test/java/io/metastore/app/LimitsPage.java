@@ -15,8 +15,9 @@ final class LimitsPage {
             # Limits
 
             The limits are set so that no client can end a member or make the calls of others fail, and others wait no longer than
-            they would on etcd, or 100 ms if that is more. There are two exceptions. As in etcd, a client that may write can fill the
-            quota for all. And a new process is slower for its first seconds.
+            they would on etcd, or 100 ms if that is more. There are three exceptions. As in etcd, a client that may write can fill the
+            quota for all. One that does not read its responses can get large requests of others rejected for some seconds. And a new
+            process is slower for its first seconds.
 
             This page lists the limits that have a setting, the metric that shows each, and what happens to a client that reaches it.
             [HTTP](rest.md) has some fixed limits of its own.
