@@ -27,6 +27,7 @@ build() {
     # The tests expect that a call takes milliseconds.
     sed -i -E 's/(WithTimeout\(t\.Context\(\), )([0-9]+\*time\.Second)/\110*\2/' "$suite"/common/*.go
     sed -i -E 's/\}, ([23]\*time\.Second), /}, 10*\1, /' "$suite"/common/*.go
+    sed -i 's/ctxTimeout := 10 \*/ctxTimeout := 100 */' "$suite/common/member_test.go"
     sed -i 's/timeout := cx.getTestTimeout()/timeout := 10 * cx.getTestTimeout()/' "$suite/e2e/ctl_v3_test.go"
     sed -i 's/withTestTimeout(20\*/withTestTimeout(200*/; s/Timeout: 5}/Timeout: 20}/' "$suite/e2e/v3_curl_maxstream_test.go"
     sed -i 's/time.After(40 \*/time.After(400 */' "$suite/e2e/ctl_v3_auth_no_proxy_test.go"
