@@ -26,14 +26,13 @@ import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.api.raftkv.GetNodeInfoRequest;
 import io.metastore.api.raftkv.RaftKVServiceGrpc;
+import io.metastore.client.grpc.Dialer;
+import io.metastore.client.grpc.Failover;
 import io.metastore.text.ExplainedFailure;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,29 +48,19 @@ public final class Site implements AutoCloseable {
     public static final RangeRequest CURRENT =
             RangeRequest.newBuilder().setKey(ALL).setCountOnly(true).build();
 
-    private static final Set<String> WRONG_USER =
-            Stream.of(
-                            EtcdError.USER_EMPTY,
-                            EtcdError.AUTH_FAILED,
-                            EtcdError.PERMISSION_DENIED,
-                            EtcdError.INVALID_AUTH_TOKEN,
-                            EtcdError.AUTH_OLD_REVISION,
-                            EtcdError.USER_NOT_FOUND)
-                    .map(EtcdError::message)
-                    .collect(Collectors.toUnmodifiableSet());
-
     private final Host host;
     private final Dialer dialer;
-    private final int endpoints;
+    private final Failover members;
     private boolean acceptsStandby;
-    private int user;
-    private int endpoint;
-    private Dialer.@Nullable Link link;
 
     public Site(Host host, Dialer dialer) {
+        this(host, dialer, new Failover(dialer, 0));
+    }
+
+    private Site(Host host, Dialer dialer, Failover members) {
         this.host = host;
         this.dialer = dialer;
-        this.endpoints = dialer.endpoints().size();
+        this.members = members;
     }
 
     public Host host() {
@@ -84,10 +73,9 @@ public final class Site implements AutoCloseable {
 
     /** The same cluster for another thread. It begins with the present member and user. */
     public Site another() {
-        var other = new Site(host, dialer);
+        var other = new Site(host, dialer, members.another());
         other.acceptsStandby = acceptsStandby;
-        other.user = user;
-        other.endpoint = endpoint;
+
         return other;
     }
 
@@ -100,29 +88,22 @@ public final class Site implements AutoCloseable {
 
     /** How many members it knows. */
     public int size() {
-        return endpoints;
+        return members.size();
     }
 
     /** The URL of the present member. */
     public String member() {
-        return dialer.endpoints().get(endpoint);
-    }
-
-    private Dialer.Link link() {
-        if (link == null) {
-            link = dialer.connect(endpoint, user);
-        }
-        return link;
+        return members.member();
     }
 
     public Channel channel() {
         if (!acceptsStandby) {
-            return link().channel();
+            return members.link().channel();
         }
         var headers = new Metadata();
         headers.put(OwnHeaders.ACCEPT_STANDBY, "true");
         return ClientInterceptors.intercept(
-                link().channel(), MetadataUtils.newAttachHeadersInterceptor(headers));
+                members.link().channel(), MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     /** A call to the present member, for {@link Responses}. */
@@ -156,7 +137,7 @@ public final class Site implements AutoCloseable {
     /** Like {@link #call}, for several requests to the same member. */
     public <T> T repeat(Supplier<T> requests) {
         ExplainedFailure wrongPassword = null;
-        for (int left = endpoints * (dialer.users() + 1); ; left--) {
+        for (int left = size() * (dialer.users() + 1); ; left--) {
             try {
                 return requests.get();
             } catch (StatusRuntimeException e) {
@@ -166,7 +147,7 @@ public final class Site implements AutoCloseable {
                 }
                 if (left <= 1 || !isWorthRepeating(e.getStatus())) {
                     // That says more than the refusal of a client without a user.
-                    throw wrongPassword != null && isWrongUser(e.getStatus())
+                    throw wrongPassword != null && Failover.isWrongUser(e.getStatus())
                             ? wrongPassword
                             : failure;
                 }
@@ -175,28 +156,16 @@ public final class Site implements AutoCloseable {
     }
 
     private static boolean isWorthRepeating(Status status) {
-        return status.getCode() == Status.Code.UNAVAILABLE
-                || status.getCode() == Status.Code.DEADLINE_EXCEEDED
-                || isWrongUser(status)
-                || EtcdError.NOT_SUPPORTED_FOR_LEARNER.message().equals(status.getDescription());
-    }
-
-    public static boolean isWrongUser(Status status) {
-        return WRONG_USER.contains(String.valueOf(status.getDescription()));
+        return Failover.isOfMember(status) || Failover.isWrongUser(status);
     }
 
     /** Explains a failure. The next request goes to another member, or as another user. */
     public ExplainedFailure failed(StatusRuntimeException cause) {
         boolean denied =
                 EtcdError.PERMISSION_DENIED.message().equals(cause.getStatus().getDescription());
-        String reason = link().explain(cause) + (denied ? "; the user needs the role root" : "");
-        close();
-        boolean wrongUser = isWrongUser(cause.getStatus());
-        user = wrongUser ? (user + 1) % dialer.users() : user;
-        // A member that lags may not know the right user yet.
-        if (!wrongUser || user == 0) {
-            endpoint = (endpoint + 1) % endpoints;
-        }
+        String reason =
+                members.link().explain(cause) + (denied ? "; the user needs the role root" : "");
+        members.failed(cause.getStatus());
         return new ExplainedFailure(reason, cause);
     }
 
@@ -204,20 +173,21 @@ public final class Site implements AutoCloseable {
      * Goes on with a member that does not lead, if one responds. Heavy reads stall etcd's writes.
      */
     public void avoidLeader() {
-        for (int left = endpoints; left > 0 && endpoints > 1; left--) {
-            try {
-                StatusResponse member =
-                        ask(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
-                if (member.getLeader() != 0
-                        && member.getLeader() != member.getHeader().getMemberId()
-                        && !member.getIsLearner()) {
-                    return;
-                }
-            } catch (StatusRuntimeException unusable) {
-                // After a whole round, the first member is used all the same.
+        members.choose(this::asReader);
+    }
+
+    private Failover.Fitness asReader() {
+        try {
+            StatusResponse member =
+                    ask(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
+            if (member.getLeader() == 0 || member.getIsLearner()) {
+                return Failover.Fitness.NONE;
             }
-            close();
-            endpoint = (endpoint + 1) % endpoints;
+            return member.getLeader() == member.getHeader().getMemberId()
+                    ? Failover.Fitness.POOR
+                    : Failover.Fitness.GOOD;
+        } catch (StatusRuntimeException unusable) {
+            return Failover.Fitness.NONE;
         }
     }
 
@@ -322,9 +292,6 @@ public final class Site implements AutoCloseable {
 
     @Override
     public void close() {
-        if (link != null) {
-            link.close();
-            link = null;
-        }
+        members.close();
     }
 }

@@ -9,6 +9,7 @@ import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.client.grpc.Failover;
 import io.metastore.copy.Host;
 import io.metastore.copy.Responses;
 import io.metastore.copy.Signal;
@@ -102,7 +103,7 @@ public final class Epoch implements AutoCloseable {
                 }
                 ExplainedFailure explained = explained(target, call);
                 // The end of the first copy replaces the users, so the other one is tried first.
-                if (failures > 2 || !Site.isWrongUser(call.getStatus())) {
+                if (failures > 2 || !Failover.isWrongUser(call.getStatus())) {
                     observer.failed(explained);
                     host.sleep(RETRY_MILLIS * Math.min(failures, PATIENCE_MAX));
                 }

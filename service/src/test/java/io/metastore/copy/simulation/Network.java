@@ -9,8 +9,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.client.grpc.ConnectionOptions;
+import io.metastore.client.grpc.Dialer;
 import io.metastore.client.grpc.SignIn;
-import io.metastore.copy.Dialer;
 import java.util.List;
 import java.util.stream.IntStream;
 

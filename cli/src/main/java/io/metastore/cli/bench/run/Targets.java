@@ -1,7 +1,7 @@
 package io.metastore.cli.bench.run;
 
+import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
-import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListRequest;
@@ -9,9 +9,11 @@ import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.connection.ClusterConnection;
 import io.metastore.cli.tool.connection.Connection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the members that receive the load, and checks that they respond. */
@@ -29,19 +31,37 @@ final class Targets {
      * @throws ToolFailure if there are none or one does not respond
      */
     List<Endpoint> find(@Nullable Target target) {
-        List<Endpoint> found =
-                target == null ? options.endpoints() : chosen(options.endpoints().get(0), target);
-        found.forEach(this::status);
+        List<Endpoint> found = target == null ? options.endpoints() : chosen(target);
+        found.forEach(this::probe);
         return found;
     }
 
-    private List<Endpoint> chosen(Endpoint asked, Target target) {
-        long leader = status(asked).getLeader();
-        if (leader == 0) {
-            throw new ToolFailure(asked + " has no leader; is a majority of the members running?");
+    private List<Endpoint> chosen(Target target) {
+        String asked =
+                options.endpoints().stream()
+                        .map(Endpoint::toString)
+                        .collect(Collectors.joining(","));
+        try (ClusterConnection cluster = ClusterConnection.open(options)) {
+            try {
+                long leader = status(cluster.channel()).getLeader();
+                if (leader == 0) {
+                    throw new ToolFailure(
+                            asked + " has no leader; is a majority of the members running?");
+                }
+                var members =
+                        cluster.call(
+                                stub -> stub.memberList(MemberListRequest.getDefaultInstance()));
+                return chosen(asked, members.getMembersList(), leader, target);
+            } catch (StatusRuntimeException e) {
+                throw cluster.failure(e);
+            }
         }
+    }
+
+    private static List<Endpoint> chosen(
+            String asked, List<Member> members, long leader, Target target) {
         List<Endpoint> chosen =
-                members(asked).stream()
+                members.stream()
                         // Learners reject most requests.
                         .filter(member -> !member.getIsLearner())
                         .filter(member -> isMeant(member, leader, target))
@@ -75,26 +95,18 @@ final class Targets {
         }
     }
 
-    private StatusResponse status(Endpoint endpoint) {
+    private void probe(Endpoint endpoint) {
         try (Connection member = options.connect(endpoint)) {
             try {
-                return options.limited(MaintenanceGrpc.newBlockingStub(member.channel()))
-                        .status(StatusRequest.getDefaultInstance());
+                var unused = status(member.channel());
             } catch (StatusRuntimeException e) {
                 throw member.failure(e);
             }
         }
     }
 
-    private List<Member> members(Endpoint endpoint) {
-        try (Connection member = options.connect(endpoint)) {
-            try {
-                return options.limited(ClusterGrpc.newBlockingStub(member.channel()))
-                        .memberList(MemberListRequest.getDefaultInstance())
-                        .getMembersList();
-            } catch (StatusRuntimeException e) {
-                throw member.failure(e);
-            }
-        }
+    private StatusResponse status(Channel member) {
+        return options.limited(MaintenanceGrpc.newBlockingStub(member))
+                .status(StatusRequest.getDefaultInstance());
     }
 }

@@ -5,10 +5,12 @@ import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.cli.etcdctl.flags.Arguments;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
+import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Terminal;
 import io.metastore.cli.etcdctl.output.Answer;
 import io.metastore.cli.etcdctl.output.Output;
 import io.metastore.cli.tool.Endpoint;
+import io.metastore.client.grpc.Failover;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 public final class Invocation implements AutoCloseable {
     /** The name under which this program is nothing but etcd's client. */
     public static final String ETCDCTL = "etcdctl";
+
+    private static final long RECONNECT_MILLIS = 200;
 
     private final String program;
     private final Arguments arguments;
@@ -169,6 +173,28 @@ public final class Invocation implements AutoCloseable {
             credentials = Credentials.of(arguments, terminal);
         }
         return credentials;
+    }
+
+    /**
+     * Prepares the next attempt of a command that runs until it is interrupted.
+     *
+     * @throws StatusRuntimeException the failure, unless another member may do better
+     */
+    public void reconnectAfter(StatusRuntimeException failure) {
+        if (!Failover.isOfMember(failure.getStatus())) {
+            throw failure;
+        }
+        disconnect();
+        pause(RECONNECT_MILLIS);
+    }
+
+    public void pause(long millis) {
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCodes.INTERRUPTED, "interrupted");
+        }
     }
 
     /** Closes the connection. The next request opens a new one, perhaps to another member. */

@@ -1,6 +1,5 @@
 package io.metastore.cli.etcdctl.kv;
 
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
@@ -15,7 +14,7 @@ import java.util.List;
 
 /** Prints changes as they happen. Continues with another member if the connection is lost. */
 public final class WatchCommand {
-    private static final long RECONNECT_MILLIS = 200;
+
     private static final String DIFF = "diff";
 
     private final Invocation call;
@@ -75,21 +74,8 @@ public final class WatchCommand {
                     received(stream.next());
                 }
             } catch (StatusRuntimeException lost) {
-                if (lost.getStatus().getCode() != Status.Code.UNAVAILABLE) {
-                    throw lost;
-                }
-                reconnect();
+                call.reconnectAfter(lost);
             }
-        }
-    }
-
-    private void reconnect() {
-        call.disconnect();
-        try {
-            Thread.sleep(RECONNECT_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCodes.INTERRUPTED, "interrupted");
         }
     }
 

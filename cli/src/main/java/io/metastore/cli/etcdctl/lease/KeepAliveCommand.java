@@ -1,15 +1,18 @@
 package io.metastore.cli.etcdctl.lease;
 
+import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
-import io.metastore.api.etcdserverpb.LeaseKeepAliveResponse;
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
+import java.util.concurrent.TimeUnit;
 
-/** Renews a lease, once or until it ends. */
+/**
+ * Renews a lease, once or until it ends. Continues with another member while the lease may live.
+ */
 final class KeepAliveCommand {
     private static final long ANSWER_MILLIS_MAX = 5_000;
 
@@ -37,17 +40,31 @@ final class KeepAliveCommand {
                         .get(0);
         long lease = Numbers.lease(word);
         boolean once = call.arguments().isOn("once");
-        try (KeepAliveStream stream = new KeepAliveStream(call.client(), lease)) {
-            while (true) {
-                LeaseKeepAliveResponse response = stream.renew(ANSWER_MILLIS_MAX);
-                if (response.getTTL() <= 0) {
-                    return ended(call, lease, once);
+        long endNanos = System.nanoTime();
+        long patience = ANSWER_MILLIS_MAX;
+        while (true) {
+            try (KeepAliveStream stream = new KeepAliveStream(call.client(), lease)) {
+                for (var response = stream.renew(patience);
+                        response.getTTL() > 0;
+                        response = stream.renew(patience)) {
+                    call.print(new LeaseAnswers.Renewed(response));
+                    if (once) {
+                        return ExitCodes.OK;
+                    }
+                    endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(response.getTTL());
+                    long turn = response.getTTL() * 1000 / RENEWALS_PER_TTL;
+                    patience = Math.min(ANSWER_MILLIS_MAX, turn);
+                    call.pause(turn);
                 }
-                call.print(new LeaseAnswers.Renewed(response));
-                if (once) {
-                    return ExitCodes.OK;
+                return ended(call, lease, once);
+            } catch (StatusRuntimeException lost) {
+                // A new leader extends all leases.
+                if (once
+                        || System.nanoTime() - endNanos
+                                >= TimeUnit.MILLISECONDS.toNanos(ANSWER_MILLIS_MAX)) {
+                    throw lost;
                 }
-                pause(response.getTTL() * 1000 / RENEWALS_PER_TTL);
+                call.reconnectAfter(lost);
             }
         }
     }
@@ -60,14 +77,5 @@ final class KeepAliveCommand {
             call.terminal().print("lease %016x expired or revoked.%n".formatted(lease));
         }
         return ExitCodes.OK;
-    }
-
-    private static void pause(long millis) {
-        try {
-            Thread.sleep(millis);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCodes.INTERRUPTED, "interrupted");
-        }
     }
 }

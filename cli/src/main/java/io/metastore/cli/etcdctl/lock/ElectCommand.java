@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.lock;
 
+import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.v3electionpb.ElectionGrpc;
 import io.metastore.api.v3electionpb.LeaderRequest;
@@ -52,17 +53,31 @@ public final class ElectCommand {
 
     private static int observe(Invocation call, String election) {
         var request = LeaderRequest.newBuilder().setName(Numbers.bytes(election)).build();
-        Iterator<LeaderResponse> leaders =
-                call.client().patientStub(ElectionGrpc::newBlockingStub).observe(request);
-        leaders.forEachRemaining(
-                leader ->
+        long shown = 0;
+        while (true) {
+            try {
+                Iterator<LeaderResponse> leaders =
+                        call.client()
+                                .stubWithLeader(ElectionGrpc::newBlockingStub)
+                                .observe(request);
+                while (leaders.hasNext()) {
+                    LeaderResponse leader = leaders.next();
+                    // The next member begins with the present leader.
+                    if (leader.getKv().getModRevision() != shown) {
+                        shown = leader.getKv().getModRevision();
                         call.print(
                                 new RangeAnswer(
                                         RangeResponse.newBuilder()
                                                 .setHeader(leader.getHeader())
                                                 .addKvs(leader.getKv())
-                                                .build())));
-        throw new CommandFailure(ExitCodes.ERROR, "elect: observer lost");
+                                                .build()));
+                    }
+                }
+                throw new CommandFailure(ExitCodes.ERROR, "elect: observer lost");
+            } catch (StatusRuntimeException lost) {
+                call.reconnectAfter(lost);
+            }
+        }
     }
 
     private static int campaign(Invocation call, String election, String proposal) {

@@ -13,16 +13,15 @@ import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.healthpb.HealthCheckRequest;
 import io.metastore.api.healthpb.HealthCheckResponse.ServingStatus;
 import io.metastore.api.healthpb.HealthGrpc;
-import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolFailure;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
+import io.metastore.client.grpc.Failover;
+import io.metastore.client.grpc.Failover.Fitness;
+import io.metastore.client.grpc.FailoverChannel;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
-/** A connection to one of several members that can serve cluster requests. */
+/** The connection of a command: to a member that serves, and to the next when that one fails. */
 public final class ClusterConnection implements AutoCloseable {
     private static final Set<Status.Code> NOT_SIGNED_IN =
             Set.of(
@@ -30,18 +29,12 @@ public final class ClusterConnection implements AutoCloseable {
                     Status.Code.UNAUTHENTICATED,
                     Status.Code.PERMISSION_DENIED);
 
-    private enum Fitness {
-        SERVES,
-        NOT_READY,
-        NONE
-    }
-
     private final ConnectionOptions options;
-    private final Connection connection;
+    private final FailoverChannel channel;
 
-    private ClusterConnection(ConnectionOptions options, Connection connection) {
+    private ClusterConnection(ConnectionOptions options, FailoverChannel channel) {
         this.options = options;
-        this.connection = connection;
+        this.channel = channel;
     }
 
     /**
@@ -52,25 +45,10 @@ public final class ClusterConnection implements AutoCloseable {
      * @throws ToolFailure if the last endpoint cannot be used
      */
     public static ClusterConnection open(ConnectionOptions options) {
-        List<Endpoint> endpoints = new ArrayList<>(options.endpoints());
-        Collections.rotate(endpoints, ThreadLocalRandom.current().nextInt(endpoints.size()));
-        Endpoint last = endpoints.get(endpoints.size() - 1);
-        Endpoint fallback = last;
-        for (Endpoint endpoint : endpoints) {
-            if (endpoint.equals(last) && fallback.equals(last)) {
-                break;
-            }
-            Connection connection = options.connect(endpoint);
-            Fitness fitness = fitness(connection.channel(), options);
-            if (fitness == Fitness.SERVES) {
-                return new ClusterConnection(options, connection);
-            }
-            connection.close();
-            if (fitness == Fitness.NOT_READY) {
-                fallback = endpoint;
-            }
-        }
-        return new ClusterConnection(options, options.connect(fallback));
+        int first = ThreadLocalRandom.current().nextInt(options.endpoints().size());
+        var members = new Failover(MemberDialer.of(options), first);
+        return new ClusterConnection(
+                options, new FailoverChannel(members, member -> fitness(member, options)));
     }
 
     private static Fitness fitness(Channel channel, ConnectionOptions options) {
@@ -85,8 +63,8 @@ public final class ClusterConnection implements AutoCloseable {
                                 .memberList(MemberListRequest.getDefaultInstance());
             }
             return status.getErrorsList().stream().anyMatch(ClusterConnection::isOfMemberAlone)
-                    ? Fitness.NOT_READY
-                    : Fitness.SERVES;
+                    ? Fitness.POOR
+                    : Fitness.GOOD;
         } catch (StatusRuntimeException e) {
             // Errors are reported only for the endpoint that is chosen.
             return NOT_SIGNED_IN.contains(e.getStatus().getCode())
@@ -106,7 +84,7 @@ public final class ClusterConnection implements AutoCloseable {
             var health =
                     options.limited(HealthGrpc.newBlockingStub(channel))
                             .check(HealthCheckRequest.getDefaultInstance());
-            return health.getStatus() == ServingStatus.SERVING ? Fitness.SERVES : Fitness.NOT_READY;
+            return health.getStatus() == ServingStatus.SERVING ? Fitness.GOOD : Fitness.POOR;
         } catch (StatusRuntimeException e) {
             return Fitness.NONE;
         }
@@ -114,7 +92,7 @@ public final class ClusterConnection implements AutoCloseable {
 
     /** The channel for gRPC stubs. */
     public Channel channel() {
-        return connection.channel();
+        return channel;
     }
 
     /**
@@ -124,15 +102,19 @@ public final class ClusterConnection implements AutoCloseable {
      */
     public <T> T call(Function<ClusterBlockingStub, T> request) {
         try {
-            return request.apply(
-                    options.limited(ClusterGrpc.newBlockingStub(connection.channel())));
+            return request.apply(options.limited(ClusterGrpc.newBlockingStub(channel)));
         } catch (StatusRuntimeException e) {
-            throw connection.failure(e);
+            throw failure(e);
         }
+    }
+
+    /** Explains the failure of a request. */
+    public ToolFailure failure(StatusRuntimeException cause) {
+        return new ToolFailure(channel.explain(cause), cause);
     }
 
     @Override
     public void close() {
-        connection.close();
+        channel.close();
     }
 }

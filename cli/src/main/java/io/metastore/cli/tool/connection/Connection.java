@@ -3,6 +3,7 @@ package io.metastore.cli.tool.connection;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -42,6 +43,7 @@ public final class Connection implements AutoCloseable {
     private final ManagedChannel channel;
     private final Channel signedIn;
     private final Optional<EventLoopGroup> network;
+    private volatile boolean opened;
 
     /**
      * @param hasCertificate whether the user has given a client certificate
@@ -74,6 +76,13 @@ public final class Connection implements AutoCloseable {
     /** The channel for gRPC stubs. Stays open until this connection is closed. */
     public Channel channel() {
         return signedIn;
+    }
+
+    /** Whether it was open, or has tried to open, and is not now. */
+    boolean isLost() {
+        ConnectivityState state = channel.getState(false);
+        opened |= state != ConnectivityState.IDLE;
+        return opened && state != ConnectivityState.READY && state != ConnectivityState.CONNECTING;
     }
 
     /** Asks the member once, and explains why there was no response. */

@@ -2,6 +2,7 @@ package io.metastore.cli.tool.standby;
 
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.cli.tool.connection.MemberDialer;
 import io.metastore.copy.Site;
 import java.util.List;
 
@@ -16,8 +17,8 @@ record Sites(Site source, Site target, ConnectionOptions from) implements AutoCl
         ConnectionOptions to = options.target(given);
         // A standby has the users of its primary, from the first copy on.
         return new Sites(
-                new Members(List.of(from), "--from-").site(),
-                new Members(List.of(to, to.withUserOf(from)), "--").site(),
+                Members.site(new MemberDialer(List.of(from), "--from-")),
+                Members.site(new MemberDialer(List.of(to, to.withUserOf(from)), "--")),
                 from);
     }
 

@@ -1,4 +1,4 @@
-package io.metastore.copy;
+package io.metastore.client.grpc;
 
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
@@ -12,6 +12,11 @@ public interface Dialer {
 
         /** Why a request has failed, in words for users. */
         String explain(StatusRuntimeException failure);
+
+        /** Whether it is known to be broken, without a request. */
+        default boolean isLost() {
+            return false;
+        }
 
         @Override
         void close();

@@ -1,0 +1,110 @@
+package io.metastore.cli.etcdctl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.LeaseGrpc;
+import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.metastore.api.etcdserverpb.LeaseKeepAliveResponse;
+import io.metastore.api.etcdserverpb.MaintenanceGrpc;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.RangeResponse;
+import io.metastore.api.etcdserverpb.StatusRequest;
+import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.api.mvccpb.KeyValue;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Commands go on with another member when theirs fails. The first is chosen by chance. */
+final class NextMemberTest {
+    private final AtomicInteger calls = new AtomicInteger();
+    private final List<String> served = new CopyOnWriteArrayList<>();
+
+    /** The second call to any member fails, and all later ones to that member. */
+    private CannedServer member(String name) {
+        var broken = new AtomicBoolean();
+        Predicate<StreamObserver<?>> fails =
+                to -> {
+                    if (calls.incrementAndGet() == 2 || broken.get()) {
+                        broken.set(true);
+                        to.onError(Status.UNAVAILABLE.asException());
+                    } else {
+                        served.add(name);
+                    }
+                    return broken.get();
+                };
+        return new CannedServer(
+                new MaintenanceGrpc.MaintenanceImplBase() {
+                    @Override
+                    public void status(StatusRequest request, StreamObserver<StatusResponse> to) {
+                        if (broken.get()) {
+                            to.onError(Status.UNAVAILABLE.asException());
+                        } else {
+                            to.onNext(StatusResponse.getDefaultInstance());
+                            to.onCompleted();
+                        }
+                    }
+                },
+                new KVGrpc.KVImplBase() {
+                    @Override
+                    public void range(RangeRequest request, StreamObserver<RangeResponse> to) {
+                        if (!fails.test(to)) {
+                            to.onNext(
+                                    RangeResponse.newBuilder()
+                                            .setMore(served.size() == 1)
+                                            .addKvs(
+                                                    KeyValue.newBuilder()
+                                                            .setKey(
+                                                                    ByteString.copyFromUtf8(
+                                                                            "k" + served.size())))
+                                            .build());
+                            to.onCompleted();
+                        }
+                    }
+                },
+                new LeaseGrpc.LeaseImplBase() {
+                    @Override
+                    public StreamObserver<LeaseKeepAliveRequest> leaseKeepAlive(
+                            StreamObserver<LeaseKeepAliveResponse> to) {
+                        return new StreamObserver<>() {
+                            @Override
+                            public void onNext(LeaseKeepAliveRequest request) {
+                                if (!fails.test(to)) {
+                                    to.onNext(
+                                            LeaseKeepAliveResponse.newBuilder()
+                                                    .setTTL(served.size() == 1 ? 3 : 0)
+                                                    .build());
+                                }
+                            }
+
+                            @Override
+                            public void onError(Throwable failure) {}
+
+                            @Override
+                            public void onCompleted() {}
+                        };
+                    }
+                });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"export,k2", "lease keep-alive 7,expired or revoked"})
+    void a_command_outlives_its_member(String command, String end) {
+        try (var one = member("one");
+                var two = member("two")) {
+            var script = new EtcdctlRun(one.endpoint() + "," + two.endpoint()).asMetastore();
+
+            assertThat(script.run(command.split(" ", -1))).as(script.err()).isZero();
+            assertThat(script.out()).contains(end);
+            assertThat(served).containsExactlyInAnyOrder("one", "two");
+        }
+    }
+}
