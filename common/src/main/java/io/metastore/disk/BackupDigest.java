@@ -56,6 +56,11 @@ public final class BackupDigest {
         return totalBytes;
     }
 
+    /** The digest that the file claims to have. */
+    public byte[] end() {
+        return end.clone();
+    }
+
     /** Returns the problem with the digest, if there is one. Add nothing afterwards. */
     public Optional<String> mismatch() {
         byte[] actual = digest.digest();

@@ -3,96 +3,83 @@ package io.metastore.continuous;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.BooleanSupplier;
 
 /**
- * Finds out whether the files that the newest point needs are still as they were. It reads each
- * segment of another writer once, and from then on compares sizes. One thread checks, and any may
- * tell what it has stored.
+ * Finds out whether the files that the newest point needs are whole. It reads each of them once,
+ * and again when the list of the location shows that it was written since. Used by one thread.
  */
 public final class Audit {
     private final Location location;
-    private final ConcurrentNavigableMap<Long, Long> sizes = new ConcurrentSkipListMap<>();
-    private Base base = Base.getDefaultInstance();
-    private long baseBytes;
+
+    /** The stamps with which files were read and found good. */
+    private final Map<String, String> good = new HashMap<>();
 
     public Audit(Location location) {
         this.location = location;
     }
 
-    /** A segment is known to be good with this size. */
-    public void stored(long number, long bytes) {
-        sizes.put(number, bytes);
-    }
-
     /**
      * Returns the damage, or nothing. Also mends {@link Location#FORMAT}.
      *
-     * @param hasTime whether another segment may be read; the next check goes on with the rest
+     * @param responded runs whenever a part of a file has arrived
      */
-    public Optional<String> check(SegmentHeader newest, BooleanSupplier hasTime)
-            throws IOException {
+    public Optional<String> check(SegmentHeader newest, Runnable responded) throws IOException {
         location.mendFormat();
+        Base base = newest.getBase();
+        long first = base.getFirstSegment();
+        Map<String, String> listed = new HashMap<>();
+        for (String folder : List.of(Location.BASES, Location.SEGMENTS)) {
+            location.shelf()
+                    .stamps(
+                            folder,
+                            Location.digits(first - 1),
+                            (name, stamp) -> listed.put(folder + "/" + name, stamp));
+        }
         try {
-            checkBase(newest.getBase());
-            checkSegments(newest.getBase().getFirstSegment(), newest.getNumber(), hasTime);
-            location.copyFormat(newest.getBase());
+            // Rules that archive or delete find the oldest files first.
+            for (String name : List.of(base.getName(), Location.segmentName(first))) {
+                if (!location.shelf().exists(name)) {
+                    throw location.damage(name, Location.MISSING);
+                }
+            }
+            for (long number = first; number <= newest.getNumber(); number++) {
+                String name = Location.segmentName(number);
+                if (isNew(name, listed)) {
+                    var unused = location.segment(number);
+                    responded.run();
+                    keep(name, listed);
+                }
+            }
+            if (listed.containsKey(base.getName()) && isNew(base.getName(), listed)) {
+                location.copy(
+                        base,
+                        OutputStream.nullOutputStream(),
+                        (what, bytes, total) -> responded.run());
+            }
+            keep(base.getName(), listed);
+            good.keySet().retainAll(listed.keySet());
+            location.copyFormat(base);
             return Optional.empty();
         } catch (LocationException.Damage e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
-    private void checkBase(Base wanted) throws IOException {
-        Map<String, Long> listed = new HashMap<>();
-        location.shelf()
-                .sizes(
-                        Location.BASES,
-                        Location.digits(wanted.getFirstSegment()),
-                        (name, bytes) -> listed.put(Location.BASES + "/" + name, bytes));
-        Long bytes = listed.get(wanted.getName());
-        if (!location.shelf().exists(wanted.getName())) {
-            throw location.damage(wanted.getName(), Location.MISSING);
-        }
-        if (bytes == null) {
-            throw unlisted(wanted.getName());
-        }
-        // Encryption adds to the size.
-        if (wanted.equals(base) ? bytes != baseBytes : bytes < wanted.getBytes()) {
-            throw location.damage(wanted.getName(), Location.CHANGED);
-        }
-        base = wanted;
-        baseBytes = bytes;
+    private boolean isNew(String name, Map<String, String> listed) {
+        return !listed.containsKey(name) || !listed.get(name).equals(good.get(name));
     }
 
-    private void checkSegments(long first, long last, BooleanSupplier hasTime) throws IOException {
-        sizes.headMap(first).clear();
-        Map<String, Long> listed = new HashMap<>();
-        location.shelf().sizes(Location.SEGMENTS, Location.digits(first - 1), listed::put);
-        // Rules that archive or delete find the oldest one first.
-        if (!location.shelf().exists(Location.segmentName(first))) {
-            throw location.damage(Location.segmentName(first), Location.MISSING);
+    private void keep(String name, Map<String, String> listed) {
+        String stamp = listed.get(name);
+        if (stamp == null) {
+            throw new LocationException(
+                    location.shelf().show(name) + " exists, but the list of the location lacks it");
         }
-        for (long number = first; number <= last; number++) {
-            Long bytes = listed.get(Location.digits(number));
-            Long known = sizes.get(number);
-            if (bytes == null || (known == null ? hasTime.getAsBoolean() : !known.equals(bytes))) {
-                var unused = location.segment(number);
-                if (bytes == null) {
-                    throw unlisted(Location.segmentName(number));
-                }
-                sizes.put(number, bytes);
-            }
-        }
-    }
-
-    private LocationException unlisted(String name) {
-        return new LocationException(
-                location.shelf().show(name) + " exists, but the list of the location lacks it");
+        good.put(name, stamp);
     }
 }

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 public record BucketShelf(String url, ObjectStore store) implements Shelf {
     @Override
     public void list(String folder, Consumer<String> names) {
-        store.list(object(folder), "", (name, bytes) -> names.accept(name));
+        store.list(object(folder), "", (name, stamp) -> names.accept(name));
     }
 
     @Override
-    public void sizes(String folder, String after, ObjLongConsumer<String> files) {
+    public void stamps(String folder, String after, BiConsumer<String, String> files) {
         store.list(object(folder), after, files);
     }
 

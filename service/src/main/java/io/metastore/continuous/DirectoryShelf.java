@@ -15,10 +15,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,16 +41,27 @@ public record DirectoryShelf(Path directory) implements Shelf {
     }
 
     @Override
-    public void sizes(String folder, String after, ObjLongConsumer<String> files)
+    public void stamps(String folder, String after, BiConsumer<String, String> files)
             throws IOException {
-        list(
-                folder,
-                name -> {
-                    if (name.compareTo(after) > 0) {
-                        files.accept(
-                                name, directory.resolve(folder).resolve(name).toFile().length());
-                    }
-                });
+        List<String> names = new ArrayList<>();
+        list(folder, names::add);
+        // No program can set this time back.
+        String changed =
+                directory.getFileSystem().supportedFileAttributeViews().contains("unix")
+                        ? "unix:size,ctime"
+                        : "size,lastModifiedTime";
+        for (String name : names) {
+            try {
+                if (name.compareTo(after) > 0) {
+                    files.accept(
+                            name,
+                            Files.readAttributes(directory.resolve(folder).resolve(name), changed)
+                                    .toString());
+                }
+            } catch (NoSuchFileException deleted) {
+                // Then it is not listed.
+            }
+        }
     }
 
     @Override

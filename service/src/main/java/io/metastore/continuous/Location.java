@@ -315,13 +315,19 @@ public final class Location {
 
     /** Copies a base to a file and checks it. */
     void fetch(Base base, Path snapshot, LoadProgress progress) throws IOException {
+        try (OutputStream out = Channels.newOutputStream(PrivateFiles.create(snapshot))) {
+            copy(base, out, progress);
+        }
+    }
+
+    /** Reads a base and checks it. */
+    void copy(Base base, OutputStream out, LoadProgress progress) throws IOException {
         InputStream stored = shelf.open(base.getName());
         if (stored == null) {
             throw damage(base.getName(), MISSING);
         }
         var digest = new BackupDigest();
-        try (InputStream in = plain(base.getName(), stored);
-                OutputStream out = Channels.newOutputStream(PrivateFiles.create(snapshot))) {
+        try (InputStream in = plain(base.getName(), stored)) {
             for (byte[] part = next(in, base); part.length > 0; part = next(in, base)) {
                 out.write(part);
                 digest.update(ByteBuffer.wrap(part));
@@ -330,7 +336,7 @@ public final class Location {
         }
         if (digest.totalBytes() != base.getBytes()
                 || digest.mismatch().isPresent()
-                || !end(snapshot).equals(base.getSha256())) {
+                || !ByteString.copyFrom(digest.end()).equals(base.getSha256())) {
             throw damage(base.getName(), CHANGED);
         }
     }

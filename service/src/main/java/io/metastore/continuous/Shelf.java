@@ -3,8 +3,8 @@ package io.metastore.continuous;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Files that appear whole and never change. Names are relative to the location. Any thread. */
@@ -18,8 +18,12 @@ public interface Shelf extends AutoCloseable {
     /** Passes on the names in a folder, without the folder and in any order. */
     void list(String folder, Consumer<String> names) throws IOException;
 
-    /** Like {@link #list}, with their sizes, and only the names that sort behind one. */
-    void sizes(String folder, String after, ObjLongConsumer<String> files) throws IOException;
+    /**
+     * Like {@link #list}, and only the names that sort behind one.
+     *
+     * @param files gets each name and a stamp, which changes whenever the file is written
+     */
+    void stamps(String folder, String after, BiConsumer<String, String> files) throws IOException;
 
     /** Whether a file can be read. Fetches next to nothing of it. */
     boolean exists(String name) throws IOException;

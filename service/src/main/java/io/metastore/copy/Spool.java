@@ -32,11 +32,12 @@ public final class Spool<T> implements AutoCloseable {
     /**
      * Something that waits.
      *
-     * @param content null if it is in the file, which means nothing otherwise
+     * @param file null if it is in memory
+     * @param content empty if it is in the file
      */
-    public record Item<T>(T label, long bytes, Path file, @Nullable ByteString content) {
+    public record Item<T>(T label, long bytes, @Nullable Path file, ByteString content) {
         public InputStream open() throws IOException {
-            return content == null ? Files.newInputStream(file) : content.newInput();
+            return file == null ? content.newInput() : Files.newInputStream(file);
         }
     }
 
@@ -65,7 +66,7 @@ public final class Spool<T> implements AutoCloseable {
         long size = Math.max(ITEM_BYTES_MIN, content.size());
         // An empty spool takes anything, so that a full disk does not stop the feed.
         if (items.isEmpty() || bytes.get() + size <= MEMORY_BYTES) {
-            add(new Item<>(label, size, directory, content));
+            add(new Item<>(label, size, null, content));
         } else {
             try (var draft = new Draft()) {
                 draft.write(content);
@@ -107,7 +108,8 @@ public final class Spool<T> implements AutoCloseable {
                 throw noRoom(directory, e);
             }
             out = null;
-            Spool.this.add(new Item<>(label, Math.max(ITEM_BYTES_MIN, size), file, null));
+            Spool.this.add(
+                    new Item<>(label, Math.max(ITEM_BYTES_MIN, size), file, ByteString.EMPTY));
         }
 
         @Override
@@ -155,8 +157,9 @@ public final class Spool<T> implements AutoCloseable {
 
     public void removeFirst() {
         Item<T> first = items.remove();
-        if (first.content() == null) {
-            var unused = first.file().toFile().delete();
+        Path file = first.file();
+        if (file != null) {
+            var unused = file.toFile().delete();
         }
         grow(-first.bytes());
         signal.raise();

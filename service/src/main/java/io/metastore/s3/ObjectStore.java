@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.ObjLongConsumer;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -192,8 +192,9 @@ public final class ObjectStore implements AutoCloseable {
      * Passes on the names of the objects in a folder, without the folder, and their sizes.
      *
      * @param after only names that sort behind this one; empty for all
+     * @param names gets each name, and a text that changes with the content and the storage class
      */
-    public void list(ObjectLocation folder, String after, ObjLongConsumer<String> names) {
+    public void list(ObjectLocation folder, String after, BiConsumer<String, String> names) {
         String prefix = folder.key() + "/";
         var request =
                 ListObjectsV2Request.builder()
@@ -219,7 +220,11 @@ public final class ObjectStore implements AutoCloseable {
                             one ->
                                     names.accept(
                                             one.key().substring(prefix.length()),
-                                            Objects.requireNonNullElse(one.size(), 0L)));
+                                            one.size()
+                                                    + " "
+                                                    + one.eTag()
+                                                    + " "
+                                                    + one.storageClassAsString()));
             request.continuationToken(token);
         }
     }

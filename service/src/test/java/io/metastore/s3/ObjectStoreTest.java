@@ -262,7 +262,7 @@ final class ObjectStoreTest {
         }
         List<String> names = new ArrayList<>();
         try (ObjectStore store = ObjectStore.open(settings())) {
-            store.list(OBJECT, "", (name, bytes) -> names.add(name));
+            store.list(OBJECT, "", (name, stamp) -> names.add(name));
         }
         return names;
     }

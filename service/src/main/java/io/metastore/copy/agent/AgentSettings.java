@@ -16,8 +16,13 @@ public record AgentSettings(Duration interval, Duration baseEvery, Duration keep
         return Math.min(1000, interval.toMillis());
     }
 
-    /** The time between two looks at the files that the newest point needs. */
-    long auditMillis() {
+    /** The longest time between two looks at the files that the newest point needs. */
+    long auditMillisMax() {
         return 6 * interval.toMillis();
+    }
+
+    /** That time for so many segments, of which a store lists 1,000 in one request. */
+    long auditMillis(long segments) {
+        return Math.min(auditMillisMax(), (1 + segments / 1000) * interval.toMillis());
     }
 }

@@ -23,7 +23,7 @@ public final class AgentStatus implements Health {
      * @param damage empty if there is none
      * @param failure why the location could not be read; empty if it could
      */
-    private record Finding(Base base, String damage, String failure, long steadyMillis) {}
+    private record Finding(Base base, String damage, String failure) {}
 
     final AtomicLong spoolBytes = new AtomicLong();
     final AtomicLong gaps = new AtomicLong();
@@ -36,6 +36,7 @@ public final class AgentStatus implements Health {
     private final AgentSettings settings;
     private volatile SegmentHeader newest = SegmentHeader.getDefaultInstance();
     private volatile @Nullable Finding finding;
+    private volatile long respondedMillis;
 
     public AgentStatus(Host host, AgentLog log, AgentSettings settings) {
         this.host = host;
@@ -73,16 +74,17 @@ public final class AgentStatus implements Health {
     void audited(Base base, String damage, String failure) {
         // Damage stays until another base makes it harmless.
         Finding last = finding;
+        responded();
         boolean known = last != null && isDamaged(base);
         if (!known && !damage.isEmpty()) {
             log.log(damage + "; a new base is needed");
         }
-        finding =
-                new Finding(
-                        base,
-                        last != null && known ? last.damage() : damage,
-                        failure,
-                        host.steadyMillis());
+        finding = new Finding(base, last != null && known ? last.damage() : damage, failure);
+    }
+
+    /** An audit makes progress. */
+    void responded() {
+        respondedMillis = host.steadyMillis();
     }
 
     boolean isDamaged(Base base) {
@@ -93,8 +95,11 @@ public final class AgentStatus implements Health {
     /** Why the newest point may not be restorable; empty if it is. */
     private String obstacle() {
         Finding last = finding;
-        if (last == null || !newest.hasBase()) {
+        if (!newest.hasBase()) {
             return "nothing can be restored yet";
+        }
+        if (last == null) {
+            return "the files of the newest point are being checked";
         }
         if (isDamaged(newest.getBase())) {
             return "damaged: " + last.damage();
@@ -102,8 +107,8 @@ public final class AgentStatus implements Health {
         if (!last.failure().isEmpty()) {
             return "the location cannot be read: " + last.failure();
         }
-        long silentMillis = host.steadyMillis() - last.steadyMillis();
-        return silentMillis > 3 * settings.auditMillis() + READY_MARGIN_MILLIS
+        long silentMillis = host.steadyMillis() - respondedMillis;
+        return silentMillis > 3 * settings.auditMillisMax() + READY_MARGIN_MILLIS
                 ? "the location has not responded for %d s".formatted(silentMillis / 1000)
                 : "";
     }

@@ -108,18 +108,13 @@ public final class BackupAgent {
         }
         try (var uploader =
                         new Uploader(
-                                host, location, status, work, settings.spoolBytes(), this::own);
+                                host, location, status, work, settings.spoolBytes(), this::seen);
                 var turn = new Turn(catalog, uploader)) {
             turn.run();
         }
         if (!stopped.isDone()) {
             standBy();
         }
-    }
-
-    private void own(SegmentHeader header, long bytes) {
-        audit.stored(header.getNumber(), bytes);
-        seen(header);
     }
 
     private void seen(SegmentHeader header) {
@@ -135,17 +130,20 @@ public final class BackupAgent {
             var unused = stored.await(() -> !status.newest().getBase().equals(audited), pause);
             SegmentHeader newest = status.newest();
             last = newest.getBase();
-            long end = host.steadyMillis() + settings.auditMillis();
+
             try {
-                String damage = audit.check(newest, () -> host.steadyMillis() < end).orElse("");
-                status.audited(last, damage, "");
-                pause = settings.auditMillis();
+                String damage = audit.check(newest, status::responded).orElse("");
+                // Retention may delete a base as soon as there is a newer one.
+                if (damage.isEmpty() || status.newest().getBase().equals(last)) {
+                    status.audited(last, damage, "");
+                }
+                pause = settings.auditMillis(newest.getNumber() - last.getFirstSegment());
             } catch (LocationException.Replaced e) {
                 throw e;
             } catch (IOException | RuntimeException e) {
                 log.failed("check the location", e);
                 status.audited(last, "", AgentLog.reason(e));
-                pause = Math.min(AUDIT_RETRY_MILLIS, settings.auditMillis());
+                pause = Math.min(AUDIT_RETRY_MILLIS, settings.auditMillisMax());
             }
         }
     }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Stores the segments of the spool in their order, in a thread of its own. */
 final class Uploader implements SegmentWriter.Target, AutoCloseable {
@@ -26,7 +26,7 @@ final class Uploader implements SegmentWriter.Target, AutoCloseable {
     private final Host host;
     private final Location location;
     private final AgentStatus status;
-    private final BiConsumer<SegmentHeader, Long> onStored;
+    private final Consumer<SegmentHeader> onStored;
     private final Spool<Sealed> spool;
     private final CompletableFuture<?> thread;
     private volatile SegmentHeader stored = SegmentHeader.getDefaultInstance();
@@ -34,7 +34,7 @@ final class Uploader implements SegmentWriter.Target, AutoCloseable {
     private long sealedMillis;
 
     /**
-     * @param onStored receives each segment that the location has taken, and its size
+     * @param onStored receives each segment that the location has taken
      */
     Uploader(
             Host host,
@@ -42,7 +42,7 @@ final class Uploader implements SegmentWriter.Target, AutoCloseable {
             AgentStatus status,
             Path work,
             long bytesMax,
-            BiConsumer<SegmentHeader, Long> onStored)
+            Consumer<SegmentHeader> onStored)
             throws IOException {
         this.host = host;
         this.location = location;
@@ -99,7 +99,7 @@ final class Uploader implements SegmentWriter.Target, AutoCloseable {
             }
             status.writing = true;
             stored = header;
-            onStored.accept(header, (long) file.length);
+            onStored.accept(header);
             spool.removeFirst();
         }
     }

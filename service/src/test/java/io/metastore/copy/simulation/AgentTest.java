@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agent in virtual time, with one fault in each test. */
@@ -255,7 +256,31 @@ class AgentTest {
         stage.work(20 * SECOND);
         List<String> names = bucket.names(folder);
         bucket.lose(names.get(names.size() / 2));
-        stage.await("damage", 31 * SECOND, () -> agent.readiness().startsWith("damaged"));
+        stage.await("damage", 6 * SECOND, () -> agent.readiness().startsWith("damaged"));
+        assertThat(agent.isReady()).isFalse();
+        stage.assertBackedUp(20 * SECOND);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bases,false", "segments,false", "bases,true", "segments,true"})
+    void a_changed_file_of_the_same_size_ends_the_readiness(String folder, boolean whileAway)
+            throws IOException {
+        stage.settings =
+                new AgentSettings(
+                        Duration.ofSeconds(5), Duration.ofHours(6), Duration.ofDays(7), 1 << 30);
+        start();
+        stage.work(20 * SECOND);
+        List<String> names = bucket.names(folder);
+
+        bucket.change(names.get(names.size() / 2));
+        if (whileAway) {
+            agent.start();
+        }
+
+        stage.await(
+                "damage",
+                6 * SECOND,
+                () -> agent.lines.stream().anyMatch(line -> line.contains("was changed")));
         assertThat(agent.isReady()).isFalse();
         stage.assertBackedUp(20 * SECOND);
     }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A store of objects, with what goes wrong in one. */
@@ -61,6 +61,13 @@ final class Bucket {
         objects.remove(name);
     }
 
+    /** Writes an object again, with the same size and one other byte. */
+    void change(String name) {
+        byte[] content = objects.get(name).content().toByteArray();
+        content[content.length / 2]++;
+        objects.put(name, new Stored(ByteString.copyFrom(content), world.now() + 1));
+    }
+
     long bytes() {
         return objects.values().stream().mapToLong(object -> object.content().size()).sum();
     }
@@ -94,11 +101,11 @@ final class Bucket {
 
         @Override
         public void list(String folder, Consumer<String> names) throws IOException {
-            sizes(folder, "", (name, bytes) -> names.accept(name));
+            stamps(folder, "", (name, stamp) -> names.accept(name));
         }
 
         @Override
-        public void sizes(String folder, String after, ObjLongConsumer<String> files)
+        public void stamps(String folder, String after, BiConsumer<String, String> files)
                 throws IOException {
             travel();
             var listed =
@@ -110,7 +117,7 @@ final class Bucket {
             for (var object : listed.subList(0, count)) {
                 files.accept(
                         object.getKey().substring(folder.length() + 1),
-                        object.getValue().content().size());
+                        String.valueOf(object.getValue().millis()));
             }
         }
 

@@ -287,6 +287,15 @@ final class Life {
                 "the bucket is full",
                 () -> lasts(on -> bucket.bytesMax = on ? bucket.bytes() : Long.MAX_VALUE));
         faults.put(
+                "a file in the bucket is changed",
+                () -> {
+                    List<String> names = bucket.names(world.happens(2) ? "bases" : "segments");
+                    if (!names.isEmpty()) {
+                        bucket.change(any(names));
+                        invariants.filesLost();
+                    }
+                });
+        faults.put(
                 "the bucket loses old files",
                 () -> {
                     bucket.expire(world.random.nextLong(MINUTE, 40 * MINUTE));
