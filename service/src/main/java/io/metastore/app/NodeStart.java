@@ -6,8 +6,10 @@ import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
@@ -25,6 +27,9 @@ final class NodeStart {
      */
     private static final long READY_SECONDS_MAX = 5;
 
+    /** A member that has a leader catches up soon, and until then others serve its clients. */
+    private static final long CATCH_UP_SECONDS_MAX = 30;
+
     private final Node node;
 
     NodeStart(Node node) {
@@ -37,17 +42,32 @@ final class NodeStart {
         node.start();
         answers.join();
         try {
-            node.ready().toCompletableFuture().get(READY_SECONDS_MAX, TimeUnit.SECONDS);
+            await(node.ready().toCompletableFuture(), node.leadership()::isKnown, TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             LOG.infof(
                     "not caught up with a majority after %d s: health checks and metrics work,"
                             + " but requests are rejected until then; the other members are %s",
-                    READY_SECONDS_MAX,
+                    node.leadership().isKnown() ? CATCH_UP_SECONDS_MAX : READY_SECONDS_MAX,
                     node.cluster().others().stream()
                             .map(other -> other.getName() + other.getPeerURLsList())
                             .collect(Collectors.joining(", ")));
         } catch (ExecutionException e) {
             throw new IllegalStateException("the node did not start", e.getCause());
+        }
+    }
+
+    static void await(Future<?> ready, BooleanSupplier hasLeader, TimeUnit second)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        for (long waited = 1; ; waited++) {
+            try {
+                var unused = ready.get(1, second);
+                return;
+            } catch (TimeoutException e) {
+                if (waited
+                        >= (hasLeader.getAsBoolean() ? CATCH_UP_SECONDS_MAX : READY_SECONDS_MAX)) {
+                    throw e;
+                }
+            }
         }
     }
 }
