@@ -5,7 +5,7 @@
 
   <groupId>io.metastore</groupId>
   <artifactId>metastore-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>MetaStore</name>
   <description>A strongly consistent metadata store that speaks etcd v3</description>
@@ -31,6 +31,9 @@
   </modules>
 
   <properties>
+    <!-- The version of MetaStore. deploy/version.sh changes it, with its copies in manifests and pages. -->
+    <revision>0.4.0</revision>
+
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- For tiers that run after the unit tests have passed. -->
@@ -85,6 +88,9 @@
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <dependency-plugin.version>3.7.0</dependency-plugin.version>
     <exec-plugin.version>3.5.1</exec-plugin.version>
+    <flatten-plugin.version>1.7.3</flatten-plugin.version>
+    <cyclonedx-plugin.version>2.9.1</cyclonedx-plugin.version>
+    <jacoco-plugin.version>0.8.14</jacoco-plugin.version>
     <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
     <jib-plugin.version>3.5.2</jib-plugin.version>
     <jib-layer-filter.version>0.3.0</jib-layer-filter.version>
@@ -435,9 +441,40 @@
             </java>
           </configuration>
         </plugin>
+        <plugin>
+          <!-- For deploy/release.sh. -->
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>${cyclonedx-plugin.version}</version>
+          <configuration>
+            <projectType>application</projectType>
+            <includeProvidedScope>false</includeProvidedScope>
+            <outputFormat>json</outputFormat>
+            <skipNotDeployed>false</skipNotDeployed>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <!-- An installed POM must have the version itself. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>${flatten-plugin.version}</version>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals>
+              <goal>flatten</goal>
+            </goals>
+            <configuration>
+              <flattenMode>resolveCiFriendliesOnly</flattenMode>
+              <updatePomFile>true</updatePomFile>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -492,6 +529,27 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- What the unit tests of each module cover, in its target/site/jacoco: -Pcoverage -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco-plugin.version}</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Images of a program that has its own Java, as deploy/package.sh makes them. Their base needs only
            what Java and RocksDB are linked with. -->
