@@ -53,6 +53,12 @@ spec:
                 minLength: 1
                 pattern: "^[A-Za-z0-9_][A-Za-z0-9_.-]*$"
                 type: "string"
+              keySecret:
+                description: "Secret in the same namespace whose entry backup.key\
+                  \ encrypts the backup: 32 random bytes in base64 or hexadecimal."
+                maxLength: 253
+                minLength: 1
+                type: "string"
               s3:
                 description: "S3 bucket to store the backup in, instead of a claim."
                 properties:

@@ -115,6 +115,14 @@ spec:
                         rule: "self.name != 'root'"
                     maxItems: 64
                     type: "array"
+                  unlisted:
+                    description: "Delete removes users and roles that are not listed\
+                      \ here. Keep leaves them to others, such as Kamaji. Default:\
+                      \ Delete."
+                    enum:
+                    - "Delete"
+                    - "Keep"
+                    type: "string"
                   users:
                     description: "Users. Each one gets a secret with a certificate\
                       \ that identifies it."
@@ -278,6 +286,13 @@ spec:
                     maximum: 100.0
                     minimum: 1.0
                     type: "integer"
+                  keySecret:
+                    description: "Secret in the same namespace whose entry backup.key\
+                      \ encrypts the scheduled backups: 32 random bytes in base64\
+                      \ or hexadecimal."
+                    maxLength: 253
+                    minLength: 1
+                    type: "string"
                   s3:
                     description: "S3 bucket to store the backups in, instead of a\
                       \ claim."
@@ -979,7 +994,7 @@ spec:
                     type: "string"
                   keySecret:
                     description: "Secret whose entry backup.key has encrypted the\
-                      \ continuous backup."
+                      \ backup."
                     maxLength: 253
                     minLength: 1
                     type: "string"

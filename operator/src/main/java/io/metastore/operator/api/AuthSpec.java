@@ -12,7 +12,10 @@ public record AuthSpec(
         @Size(max = 64)
                 @JsonPropertyDescription(
                         "Users. Each one gets a secret with a certificate that identifies it.")
-                @Nullable List<UserSpec> users) {
+                @Nullable List<UserSpec> users,
+        @JsonPropertyDescription(
+                        "Delete removes users and roles that are not listed here. Keep leaves them to others, such as Kamaji. Default: Delete.")
+                @Nullable UnlistedPolicy unlisted) {
 
     public List<RoleSpec> rolesOrEmpty() {
         return roles == null ? List.of() : roles;

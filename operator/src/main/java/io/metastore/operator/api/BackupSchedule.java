@@ -32,7 +32,11 @@ public record BackupSchedule(
                 @Nullable Integer keep,
         @JsonPropertyDescription(
                         "Keeps every change, so that any second can be restored; {} is enough.")
-                @Nullable ContinuousBackup continuous)
+                @Nullable ContinuousBackup continuous,
+        @Size(min = 1, max = 253)
+                @JsonPropertyDescription(
+                        "Secret in the same namespace whose entry backup.key encrypts the scheduled backups: 32 random bytes in base64 or hexadecimal.")
+                @Nullable String keySecret)
         implements BackupPlace {
 
     private static final int KEEP = 7;

@@ -27,5 +27,9 @@ public record BackupSpec(
                 @JsonPropertyDescription(
                         "File name of the backup. An existing file is"
                                 + " overwritten. Default: a unique name.")
-                @Nullable String file)
+                @Nullable String file,
+        @Size(min = 1, max = 253)
+                @JsonPropertyDescription(
+                        "Secret in the same namespace whose entry backup.key encrypts the backup: 32 random bytes in base64 or hexadecimal.")
+                @Nullable String keySecret)
         implements BackupPlace {}

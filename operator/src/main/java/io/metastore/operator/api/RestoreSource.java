@@ -38,8 +38,7 @@ public record RestoreSource(
         @Min(1) @JsonPropertyDescription("Timeline, if several have the revision.")
                 @Nullable Long timeline,
         @Size(min = 1, max = 253)
-                @JsonPropertyDescription(
-                        "Secret whose entry backup.key has encrypted the continuous backup.")
+                @JsonPropertyDescription("Secret whose entry backup.key has encrypted the backup.")
                 @Nullable String keySecret)
         implements BackupPlace {
 

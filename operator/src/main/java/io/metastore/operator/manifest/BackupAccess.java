@@ -59,7 +59,7 @@ record BackupAccess(
                 .with(List.of(), mount("s3", secret, S3_DIRECTORY));
     }
 
-    /** Adds the key of a continuous backup, if it has one. */
+    /** Adds the key of a backup, if it has one. */
     BackupAccess withKey(@Nullable String secret) {
         if (secret == null) {
             return this;

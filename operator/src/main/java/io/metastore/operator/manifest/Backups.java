@@ -38,7 +38,11 @@ public final class Backups {
                         .build());
         backup.setSpec(
                 new BackupSpec(
-                        cluster.getMetadata().getName(), desired.claimName(), desired.s3(), file));
+                        cluster.getMetadata().getName(),
+                        desired.claimName(),
+                        desired.s3(),
+                        file,
+                        desired.keySecret()));
         return backup;
     }
 
@@ -58,7 +62,10 @@ public final class Backups {
 
     public static Job job(MetaStoreBackup backup, MetaStoreCluster cluster, Images images) {
         Names names = Names.of(cluster);
-        BackupAccess access = BackupAccess.to(backup.getSpec(), file(backup), false).asRoot(names);
+        BackupAccess access =
+                BackupAccess.to(backup.getSpec(), file(backup), false)
+                        .withKey(backup.getSpec().keySecret())
+                        .asRoot(names);
         List<String> args =
                 List.of(
                         "snapshot",

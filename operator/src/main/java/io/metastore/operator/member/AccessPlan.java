@@ -13,6 +13,7 @@ import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.metastore.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.metastore.operator.api.AuthSpec;
 import io.metastore.operator.api.RoleSpec;
+import io.metastore.operator.api.UnlistedPolicy;
 import io.metastore.operator.api.UserSpec;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -49,12 +50,16 @@ final class AccessPlan {
         for (RoleSpec role : auth.rolesOrEmpty()) {
             wantedRoles.put(String.valueOf(role.name()), Permissions.of(role));
         }
-        new TreeSet<>(users.keySet())
-                .stream().filter(user -> !wantedUsers.containsKey(user)).forEach(plan::deleteUser);
-        new TreeSet<>(roles.keySet())
-                .stream()
-                        .filter(role -> !role.equals(ROOT) && !wantedRoles.containsKey(role))
-                        .forEach(plan::deleteRole);
+        if (auth.unlisted() != UnlistedPolicy.Keep) {
+            new TreeSet<>(users.keySet())
+                    .stream()
+                            .filter(user -> !wantedUsers.containsKey(user))
+                            .forEach(plan::deleteUser);
+            new TreeSet<>(roles.keySet())
+                    .stream()
+                            .filter(role -> !role.equals(ROOT) && !wantedRoles.containsKey(role))
+                            .forEach(plan::deleteRole);
+        }
         wantedRoles.forEach((role, wanted) -> plan.role(role, roles.get(role), wanted));
         if (!roles.containsKey(ROOT)) {
             plan.addRole(ROOT);

@@ -85,4 +85,14 @@ final class AccessPlanTest {
                         "grant reader readwrite lock",
                         "take the role root from alice");
     }
+
+    @Test
+    void users_and_roles_of_others_can_be_kept() {
+        roles.putAll(Map.of("root", Set.of(), "plane", Set.of()));
+        users.putAll(Map.of("root", Set.of("root"), "plane", Set.of("plane")));
+
+        assertThat(changes(spec("unlisted: Keep"))).isEmpty();
+        assertThat(changes(spec("unlisted: Delete")))
+                .containsExactly("delete user plane", "delete role plane");
+    }
 }
