@@ -70,8 +70,8 @@ test('a prefix goes back to an earlier revision after showing the changes', asyn
   await open('keys', '/back/', `?revision=${revision}`);
   await page.getByRole('button', {name: 'Put back to this revision'}).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByText('3 keys change. 1 of them is deleted.').waitFor();
-  await dialog.getByRole('button', {name: 'Put back 3 keys'}).click();
+  await dialog.getByRole('alert').getByText('This deletes 1 key that did not exist then.').waitFor();
+  await dialog.getByRole('button', {name: 'Put back 2 keys, delete 1'}).click();
   await dialog.waitFor({state: 'detached'});
   assert.deepEqual(await Promise.all(['a', 'b', 'c'].map(name => store.get(`/back/${name}`))), ['old', 'old', null]);
 });

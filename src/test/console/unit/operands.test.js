@@ -33,7 +33,7 @@ test('no page puts a key or a name where a flag may be', async () => {
     for (const [command] of text.matchAll(/(bothTools\(|(metastore|etcdctl): \[).*/g)) {
       const [start] = command.split(/operands\(|rangeArguments\(|'--',|curl:|output:/);
       // These two commands have a flag --prefix that takes a value.
-      const words = start.replace(/('find'|'restore-keys'), '--prefix', [^,]+/, '').replace(/'[^']*'/g, '');
+      const words = start.replace(/('find'|'undo'), '--prefix', [^,]+/, '').replace(/'[^']*'/g, '');
       if (CHOSEN.test(words)) unguarded.push(`${file}: ${command}`);
     }
   }

@@ -19,6 +19,8 @@ export const session = {
   get known() { return sessionStore.value.known; },
   get user() { return sessionStore.value.user; },
   get all() { return sessionStore.value.all; },
+  /** Whether the user may look at load, status and settings. */
+  get observes() { return this.all || this.roles.includes('metastore-observer'); },
   get roles() { return sessionStore.value.roles; },
   get permissions() { return sessionStore.value.permissions; },
   /** Why nothing can be changed: 'console', 'corrupt', 'leader', 'learner', 'role', 'standby' or '' if there is no reason. */

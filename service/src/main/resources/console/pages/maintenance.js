@@ -28,7 +28,7 @@ export default function Page() {
         <${Space} status=${status} mayChange=${mayRepair} reload=${state.reload} />
         <${History} status=${status} mayChange=${mayChange} reload=${state.reload} />
         <${Backup} mayRead=${session.all} />
-        ${session.all && html`<${ContinuousBackup}>
+        ${session.observes && html`<${ContinuousBackup}>
           <p class="quiet">${t('continuous.start')}</p>
           <div class="row"><${AsCommand} commands=${{metastore: ['backup', 'run', 's3://BUCKET/PREFIX']}} /></div>
         <//>`}`}

@@ -28,7 +28,7 @@ export default function Page() {
     <${Members} status=${data} events=${events.items} />
     <${Activity} status=${data} figures=${figures} problem=${!problem && noFigures} />
     <${Timeline} ...${events} problem=${!problem && events.problem} />
-    ${session.all && !problem && html`<${ContinuousBackup}>
+    ${session.observes && !problem && html`<${ContinuousBackup}>
       <p><a href=${link('maintenance')}>${t('continuous.howTo')}</a></p>
     <//>`}
     <${Storage} status=${data} figures=${figures} />`}

@@ -23,8 +23,8 @@ export default function Page({params}) {
   const open = id => go('top', {prefix: params.prefix, tab: id === 'space' ? id : undefined}, {replace: true});
   return html`
     <${Heading} title=${t('page.top')} note=${t('top.note')} />
-    ${session.known && !session.all && html`<${Notice} title=${t('top.onlyRoot')} />`}
-    ${session.all && html`
+    ${session.known && !session.observes && html`<${Notice} title=${t('top.onlyRoot')} />`}
+    ${session.observes && html`
       <${Tabs} label=${t('page.top')} tabs=${tabs} value=${tab} onChange=${open} />
       <${Filter} view=${params} />
       <${Tab} key=${link('top', params)} view=${params} />`}`;

@@ -15,7 +15,7 @@ import {escaped} from './unseen.js';
 /** @param {string|undefined} time */
 function point(time) {
   if (!time) return t('continuous.unknown');
-  const exact = new Intl.DateTimeFormat(language, {dateStyle: 'medium', timeStyle: 'medium'}).format(new Date(time));
+  const exact = new Intl.DateTimeFormat(language, {dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23'}).format(new Date(time));
   return html`${exact} <span class="quiet">(<${Time} at=${time} />)</span>`;
 }
 
@@ -36,7 +36,7 @@ const Backup = ({report}) => html`<${Facts} rows=${[
 ]} />`;
 
 /**
- * How far back and how recently the cluster can be restored, as the agents have reported it. Only for the role root.
+ * How far back and how recently the cluster can be restored, as the agents have reported it. Only for root and observers.
  *
  * @param {{children?: any}} props what is shown if no agent reports
  */

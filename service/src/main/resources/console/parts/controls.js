@@ -95,7 +95,7 @@ export function Time({at}) {
     return () => clearInterval(timer);
   }, []);
   const date = new Date(at);
-  const exact = new Intl.DateTimeFormat(language, {dateStyle: 'medium', timeStyle: 'medium'});
+  const exact = new Intl.DateTimeFormat(language, {dateStyle: 'medium', timeStyle: 'medium', hourCycle: 'h23'});
   return html`<time datetime=${date.toISOString()} title=${exact.format(date)}>${ago(date.getTime())}</time>`;
 }
 

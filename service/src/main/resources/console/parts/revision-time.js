@@ -42,7 +42,7 @@ export function useTime(revision) {
  */
 export const timeText = time => new Intl.DateTimeFormat(language, {
   year: 'numeric', month: 'short', day: 'numeric', hour: 'numeric', minute: '2-digit', second: '2-digit',
-  timeZoneName: 'short',
+  timeZoneName: 'short', hourCycle: 'h23',
 }).format(new Date(time));
 
 /**
@@ -64,8 +64,8 @@ export function RevisionTime({revision}) {
 export function clockText(time) {
   const date = new Date(time);
   const today = date.toDateString() === new Date().toDateString();
-  return new Intl.DateTimeFormat(language, {dateStyle: today ? undefined : 'medium', timeStyle: 'medium', hourCycle: 'h23'})
-    .format(date);
+  const local = new Date(date.getTime() - date.getTimezoneOffset() * 60_000).toISOString();
+  return local.slice(today ? 11 : 0, 19).replace('T', ' ');
 }
 
 /** @param {{at: string}} properties */

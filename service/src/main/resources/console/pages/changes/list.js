@@ -1,12 +1,13 @@
 import {html, useState} from '../../lib.js';
-import {language, number, t} from '../../i18n/text.js';
+import {number, t} from '../../i18n/text.js';
 import {fromEntry} from '../../parts/bytes.js';
 import {Badge, Button} from '../../parts/controls.js';
 import {Difference} from '../../parts/diff-view.js';
 import {KeyName} from '../../parts/key-name.js';
-import {timeText, useTime} from '../../parts/revision-time.js';
+import {clockText, timeText, useTime} from '../../parts/revision-time.js';
 import {State, useResource} from '../../parts/state.js';
 import {link} from '../../routes.js';
+import {Undo} from '../keys/undo.js';
 import {isKubernetes} from '../key/read-key.js';
 import {comparable, readVersion} from '../key/versions.js';
 
@@ -43,14 +44,14 @@ function Change({row: {last, count, deletions}, first}) {
     ${open && html`<div class="change-details">
       <${Details} key=${revision} change=${last} keyBytes=${key} />
       <p class="row"><a href=${link('key', {key})}>${t('changes.open')}</a>
+        <${Undo} keyBytes=${key} revision=${revision} />
         ${count > 1 && html`<a href=${link('changes', {key, from: first})}>${t('changes.each')}</a>`}</p>
     </div>`}
   </li>`;
 }
 
 /** The time of today, or the date of another day. */
-const clock = at => new Intl.DateTimeFormat(language,
-  new Date(at).toDateString() === new Date().toDateString() ? {timeStyle: 'medium'} : {dateStyle: 'medium'}).format(at);
+const clock = at => clockText(at).split(' ')[0];
 
 function Details({change: {event, revision, bare}, keyBytes}) {
   const after = fromEntry(event, 'value');

@@ -9,6 +9,7 @@ import {KeyName} from '../../parts/key-name.js';
 import {Clock} from '../../parts/revision-time.js';
 import {State, useResource} from '../../parts/state.js';
 import {link} from '../../routes.js';
+import {Undo} from './undo.js';
 
 /**
  * @typedef {{type: string, key?: string, key64?: string, modRevision: number, time?: string}} Change
@@ -59,9 +60,9 @@ async function search(prefix, before, wanted, signal) {
 /**
  * The keys below a prefix that are deleted and can still be put back.
  *
- * @param {{place: import('./place.js').Place, onClose: () => void}} props
+ * @param {{place: import('./place.js').Place, onClose: () => void, onDone?: () => void}} props
  */
-export function DeletedKeys({place, onClose}) {
+export function DeletedKeys({place, onClose, onDone}) {
   const [{before, wanted}, goOn] = useState({before: /** @type {Search|undefined} */ (undefined), wanted: KEYS});
   const found = useResource(signal => search(place.prefix, before, wanted, signal), [wanted]);
   const columns = [
@@ -71,6 +72,8 @@ export function DeletedKeys({place, onClose}) {
     }},
     {title: t('key.deletion'), numeric: true,
       cell: (/** @type {Change} */ {time, modRevision}) => (time ? html`<${Clock} at=${time} />` : number(modRevision))},
+    {title: t('undo.action'), cell: (/** @type {Change} */ change) =>
+      html`<${Undo} keyBytes=${fromEntry(change)} revision=${change.modRevision} onDone=${onDone} />`},
   ];
   return html`<${Dialog} title=${t('keys.deletedKeys')} onClose=${onClose} wide>
     <${State} of=${found}>${(/** @type {Search} */ result) => {

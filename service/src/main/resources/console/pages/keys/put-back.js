@@ -1,18 +1,16 @@
 import {html, useEffect, useState} from '../../lib.js';
-import {Problem} from '../../api/client.js';
+import {get, Problem} from '../../api/client.js';
 import {canWrite, session} from '../../api/session.js';
 import {sentences, t} from '../../i18n/text.js';
-import {fromEntry} from '../../parts/bytes.js';
 import {AsCommand} from '../../parts/command.js';
-import {Field} from '../../parts/controls.js';
+import {Button, Field, Notice} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {KeyName, nameText} from '../../parts/key-name.js';
 import {ProblemNotice} from '../../parts/problem-notice.js';
 import {revisionOf, RevisionTime} from '../../parts/revision-time.js';
 import {argument} from './place.js';
+import {actionOf, Plan, planOf} from './plan.js';
 import {restore} from './restore-steps.js';
-
-const SHOWN_MAX = 100;
 
 /** The time without a key press after which the text is taken as complete. */
 const PAUSE_MILLIS = 400;
@@ -27,7 +25,7 @@ function usePlan(prefix, given) {
     const controller = new AbortController();
     const {signal} = controller;
     const keep = result => signal.aborted || setFound({given, turn, ...result});
-    const timer = setTimeout(() => planOf(prefix, given, signal).then(plan => keep({plan}), problem => keep({problem})),
+    const timer = setTimeout(() => planFor(prefix, given, signal).then(plan => keep({plan}), problem => keep({problem})),
       PAUSE_MILLIS);
     return () => {
       clearTimeout(timer);
@@ -39,16 +37,24 @@ function usePlan(prefix, given) {
   return {plan, problem, looking: wanted && !plan && !problem, renew: () => setTurn(turn + 1)};
 }
 
-async function planOf(prefix, given, signal) {
+async function planFor(prefix, given, signal) {
   // A time such as 10m moves on, so the plan keeps its revision.
   const revision = await revisionOf(given);
-  const found = {revision, count: 0, deleted: 0, items: []};
-  const {seen} = await restore({prefix}, {revision, dryRun: true}, items => {
-    found.count += items.length;
-    found.deleted += items.filter(({type}) => type === 'delete').length;
-    found.items.push(...items.slice(0, SHOWN_MAX - found.items.length));
-  }, signal);
-  return {...found, seen};
+  const deletion = /^\d+$/.test(given) ? undefined : await deletionIn(prefix, given, revision, signal);
+  return {...await planOf({prefix}, revision, signal), deletion};
+}
+
+/** The revision of the first deletion in the second that the user has named. They probably mean the moment before it. */
+async function deletionIn(prefix, given, to, signal) {
+  // The second before may be compacted.
+  let from = await revisionOf(given, 'since').catch(() => 0);
+  while (from && from <= to) {
+    const {data} = await get('api/v1/changes', {prefix, from, to}, {signal});
+    const deletion = data.items.find(({type}) => type === 'delete');
+    if (deletion) return deletion.modRevision;
+    from = data.from;
+  }
+  return undefined;
 }
 
 /** Puts a prefix back to an earlier revision or time, after showing what would change. */
@@ -75,31 +81,20 @@ export function PutBack({place, onClose, onDone}) {
     throw new Problem({code: 'CONFLICT', detail: t('keys.restoreConflict', {count, key})});
   };
   return html`<${Confirm} title=${t('keys.restore')} wide
-      action=${plan ? t('keys.restoreAction', {count: plan.count}) : t('key.putBack')}
+      action=${actionOf(plan)} danger=${plan?.deleted > 0}
       disabled=${!plan || plan.count === 0 || !canWrite()} onConfirm=${write} onClose=${onClose}>
     <p>${prefix.length > 0 ? html`<${KeyName} bytes=${prefix} />` : t('keys.all')}</p>
     <${Field} label=${t('keys.revisionOrTime')} value=${text} onInput=${setText} onKeyDown=${press}
       autofocus hint=${sentences(t('keys.timeHint'), t('keys.restoreHint'))} />
     ${looking && html`<p class="quiet" role="status">${t('keys.restoreLook')}</p>`}
     ${problem && html`<${ProblemNotice} problem=${problem} />`}
+    ${plan?.deletion && html`<${Notice} tone="warn" title=${t('undo.sameSecond', {revision: plan.deletion})}>
+      <${Button} onClick=${() => setText(String(plan.deletion - 1))}>${t('undo.before')}<//><//>`}
     ${plan && html`<${RevisionTime} revision=${plan.revision} /><${Plan} plan=${plan} />`}
     ${plan && session.reason === 'console' && html`<p class="quiet">${t('health.readOnly.console')}</p>`}
     <${AsCommand} commands=${{
-      metastore: ['restore-keys', '--prefix', argument(prefix),
+      metastore: ['undo', '--prefix', argument(prefix),
         ...(plan ? ['--rev', plan.revision] : [/^\d*$/.test(given) ? '--rev' : '--at', given || 0, '--dry-run'])],
     }} />
   <//>`;
-}
-
-function Plan({plan}) {
-  if (plan.count === 0) return html`<p role="status">${t('keys.restoreNothing')}</p>`;
-  return html`<div class="plan">
-    <p role="status">${sentences(t('keys.restorePlan', {count: plan.count}),
-      plan.count > 1 && plan.deleted > 0 && t('keys.restoreDeleted', {count: plan.deleted}))}</p>
-    <ul tabindex="0" aria-label=${t('keys.restoreKeys')}>${plan.items.map(item => html`<li>
-      <span class=${item.type === 'delete' ? 'bad' : 'good'}>${t(item.type === 'delete' ? 'keys.removed' : 'keys.restored')}</span>
-      <${KeyName} bytes=${fromEntry(item)} />
-    </li>`)}</ul>
-    ${plan.count > SHOWN_MAX && html`<p class="quiet">${t('keys.restoreMore', {count: plan.count - SHOWN_MAX})}</p>`}
-  </div>`;
 }

@@ -18,7 +18,7 @@ const TRANSLATED = [
 ];
 
 /** Kinds for which it matters who saw them, because members may disagree or the text names nobody. */
-const WITNESSED = ['no-leader', 'member-down', 'member-missing', 'snapshot', 'handover', 'health', 'quota'];
+const WITNESSED = ['no-leader', 'member-down', 'member-missing', 'snapshot', 'handover', 'health', 'quota', 'settings', 'log-level'];
 
 /** @type {Record<string, string>} */
 const TONES = {info: 'quiet', warn: 'warn', error: 'bad'};
