@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 public final class Times {
     /** For the help of flags and for errors. */
     public static final String EXAMPLES =
-            "09:41, '2027-01-05 09:41:07', 2027-01-05T09:41:07Z or 10m (ago)";
+            "09:41, '2027-01-05 09:41:07', 2027-01-05T09:41:07Z or '10m ago'";
 
     /** A time that another machine has just shown may be this far ahead of our clock. */
     private static final Duration SKEW = Duration.ofSeconds(5);
@@ -45,11 +45,12 @@ public final class Times {
      */
     public static Instant parse(String text, Clock clock) {
         Instant now = clock.instant();
-        Matcher parts = TIME.matcher(text.strip().toUpperCase(Locale.ROOT));
+        Matcher parts = TIME.matcher(TimeSpelling.ofClock(text, clock));
         if (!parts.matches()) {
             try {
-                return now.minus(duration(text.strip())).truncatedTo(ChronoUnit.SECONDS);
-            } catch (IllegalArgumentException wrong) {
+                return now.minus(duration(TimeSpelling.ofDuration(text)))
+                        .truncatedTo(ChronoUnit.SECONDS);
+            } catch (IllegalArgumentException | ArithmeticException wrong) {
                 throw new IllegalArgumentException(
                         "\"%s\" is no time such as %s".formatted(text, EXAMPLES), wrong);
             }

@@ -33,6 +33,23 @@ class TimesTest {
                     10m,                         2027-01-05T23:20:00Z
                     1d2h,                        2027-01-04T21:30:00Z
                     0s,                          2027-01-05T23:30:00Z
+                    now,                         2027-01-05T23:30:00Z
+                    10 minutes ago,              2027-01-05T23:20:00Z
+                    2m ago,                      2027-01-05T23:28:00Z
+                    2min,                        2027-01-05T23:28:00Z
+                    -2m,                         2027-01-05T23:28:00Z
+                    an hour ago,                 2027-01-05T22:30:00Z
+                    1 day 2 hours ago,           2027-01-04T21:30:00Z
+                    yesterday 14:02,             2027-01-05T13:02:00Z
+                    yesterday 7:19pm,            2027-01-05T18:19:00Z
+                    12:11:00 AM,                 2027-01-05T23:11:00Z
+                    2026-12-26,                  2026-12-25T23:00:00Z
+                    2026-12-26 20:19:37 CET,     2026-12-26T19:19:37Z
+                    2026-07-05 09:41 CEST,       2026-07-05T07:41:00Z
+                    Sat Dec 26 19:19:37 UTC 2026, 2026-12-26T19:19:37Z
+                    Tue Jan  5 08:19:37 PM CET 2027, 2027-01-05T19:19:37Z
+                    'Sat, 26 Dec 2026 20:19:37 +0100', 2026-12-26T19:19:37Z
+                    'Dec 26, 2026, 20:19:37 GMT+1', 2026-12-26T19:19:37Z
                     """)
     void a_time_is_read_and_can_be_read_again_as_it_is_shown(String text, Instant expected) {
         assertThat(Times.parse(text, CLOCK)).isEqualTo(expected);
@@ -53,7 +70,10 @@ class TimesTest {
                     24:00            | is no time:
                     00:11+25:00      | is no time:
                     100              | is no time such as 09:41
-                    -10m             | is no time such as 09:41
+                    +10m             | is no time such as 09:41
+                    13:00 PM         | is no time such as 09:41
+                    00:11 PST        | is no time such as 09:41
+                    10 months ago    | is no time such as 09:41
                     ``               | is no time such as 09:41
                     """)
     void nothing_is_guessed(String text, String reason) {

@@ -43,7 +43,11 @@ final class ReloadProducer {
                 new Reloads(
                         current,
                         NodeApplication.files(),
-                        new LogLevel(current.get().logging().level(), LogOutputs::setLevel, thread),
+                        new LogLevel(
+                                current.get().logging().level(),
+                                LogOutputs::setLevel,
+                                line -> node.membership().timeline().keep(line),
+                                thread),
                         next -> reviewQuota(current.get(), next, node.space().stateBytes()),
                         thread);
         ReloadMetrics.register(registry, reloads::hasSucceeded, reloads::needingRestart);

@@ -20,6 +20,9 @@ import java.util.function.Function;
  * state.
  */
 public final class PermissionCheck {
+    /** The role that may look at load, status and settings. Only reads ask for it. */
+    private static final String OBSERVER = "metastore-observer";
+
     private final AuthState state;
     private final Author author;
     private final LeaseKeys leaseKeys;
@@ -136,6 +139,12 @@ public final class PermissionCheck {
         if (!account.rights().root()) {
             throw EtcdError.PERMISSION_DENIED.exception();
         }
+    }
+
+    /** Needs the role root, or that of an observer. */
+    public void observer() {
+        role(OBSERVER);
+        signedIn();
     }
 
     /** Users may see themselves; root may see all users. */

@@ -6,6 +6,7 @@ import io.metastore.cli.cert.CertCommand;
 import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.HelpOption;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.text.ExplainedFailure;
@@ -100,7 +101,8 @@ final class CommandTree {
 
     private CommandLine create(String name) {
         return switch (name) {
-            case "version" -> new CommandLine(new VersionCommand(console));
+            case "version" ->
+                    new CommandLine(new VersionCommand(console)).addMixin("help", new HelpOption());
             case "cert" -> CertCommand.tree(tools, environment);
             case "bench" -> BenchCommand.tree(tools, environment);
             default -> ToolCommands.create(name, tools, environment);
@@ -118,6 +120,9 @@ final class CommandTree {
             return wrong.getMessage();
         }
         String word = unmatched.getUnmatched().get(0);
+        if (word.equals("restore") && wrong.getCommandLine().getParent() == null) {
+            return "unknown command \"restore\"; undo brings back keys, and backup restore a whole cluster";
+        }
         String meant = meant(unmatched, word).map("; did you mean %s?"::formatted).orElse("");
         boolean takesCommands = !wrong.getCommandLine().getSubcommands().isEmpty();
         String kind = unmatched.isUnknownOption() ? "flag" : takesCommands ? "command" : "argument";

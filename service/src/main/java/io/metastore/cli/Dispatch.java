@@ -18,7 +18,8 @@ public final class Dispatch {
     private static final Set<String> OF_THIS_PROGRAM =
             Set.of("version", "endpoint", "member", "snapshot");
 
-    private static final Set<String> CHECKS_OF_CLUSTERS = Set.of("perf", "datascale");
+    private static final Set<String> CHECKS_OF_CLUSTERS =
+            Set.of("perf", "datascale", "consistency");
 
     /** Commands that open data directories or S3, or that measure. */
     private static final Set<String> WITH_ALL_LIBRARIES =
@@ -63,13 +64,17 @@ public final class Dispatch {
                 arguments.size() > name + 1 && CHECKS_OF_CLUSTERS.contains(arguments.get(name + 1));
         String command = arguments.get(name);
         if (command.equals("export")) {
-            return arguments.stream()
-                    .takeWhile(word -> !word.equals("--"))
-                    .noneMatch(word -> REPLAYING.contains(word.split("=", -1)[0]));
+            return !replays(arguments);
         }
         return command.equals("check")
                 ? checksCluster
                 : !OF_THIS_PROGRAM.contains(command) && Etcdctl.hasCommand(command);
+    }
+
+    static boolean replays(List<String> arguments) {
+        return arguments.stream()
+                .takeWhile(word -> !word.equals("--"))
+                .anyMatch(word -> REPLAYING.contains(word.split("=", -1)[0]));
     }
 
     /** The arguments with the name of the command first. */

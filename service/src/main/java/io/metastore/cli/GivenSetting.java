@@ -2,6 +2,7 @@ package io.metastore.cli;
 
 import io.metastore.app.config.Setting;
 import io.metastore.app.config.SettingException;
+import io.metastore.text.ByteSize;
 
 /**
  * A setting with a value from one of the sources.
@@ -19,7 +20,8 @@ record GivenSetting(Setting setting, String value, String origin) {
      */
     static GivenSetting of(Setting setting, String text, String origin) {
         try {
-            return new GivenSetting(setting, setting.type().canonical(text), origin);
+            String plain = setting.name().endsWith("-bytes") ? ByteSize.inBytes(text) : text;
+            return new GivenSetting(setting, setting.type().canonical(plain), origin);
         } catch (IllegalArgumentException wrong) {
             throw new SettingException(
                     "%s: bad value \"%s\" (from %s); allowed: %s"

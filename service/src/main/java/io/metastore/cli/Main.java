@@ -8,6 +8,7 @@ import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.Terminal;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.snapshot.UndoBackups;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.io.PrintWriter;
@@ -54,7 +55,8 @@ public final class Main {
                         new PrintWriter(System.err, true, StandardCharsets.UTF_8));
         // Quarkus' development mode passes no arguments and expects a server.
         boolean serve = given.isEmpty() && LaunchMode.current() == LaunchMode.DEVELOPMENT;
-        List<String> asked = serve ? List.of("server") : command;
+        List<String> asked =
+                serve ? List.of("server") : Contexts.withSource(command, System.getenv());
         // Other commands do not have the libraries of a member.
         NodeRunner runner = settings -> new QuarkusNode().run(settings);
         return new CommandTree(console, runner, ToolContext.of(console), environment).run(asked);
@@ -67,7 +69,11 @@ public final class Main {
         System.setProperty(
                 "vertx.logger-delegate-factory-class-name",
                 "io.vertx.core.logging.JULLogDelegateFactory");
-        return new Etcdctl(program, Terminal.ofProcess(environment)).run(command);
+        Terminal terminal = Terminal.ofProcess(environment);
+        // Only then has the launcher chosen all libraries.
+        return Dispatch.replays(command)
+                ? new Etcdctl(program, terminal, () -> new UndoBackups()).run(command)
+                : new Etcdctl(program, terminal).run(command);
     }
 
     /** The name by which the launcher was called. */

@@ -20,8 +20,9 @@ final class RootCommand implements Callable<Integer> {
               server       Runs a member. This is the default if the first argument is a flag.
               get, put, del, txn, watch, compaction
                            Read and change keys.
-              ls, tree, du, find, history, diff, edit, restore-keys
-                           Browse keys, compare revisions and undo changes.
+              undo         Lists the latest changes below a prefix, or takes them back (also: restore-keys).
+              ls, tree, du, find, history, diff, edit
+                           Browse keys and compare revisions.
               export, import, make-mirror
                            Copy keys to files and to other clusters.
               lease, lock, elect
@@ -33,12 +34,12 @@ final class RootCommand implements Callable<Integer> {
               alarm, defrag, move-leader
                            Maintain a cluster.
               settings, log-level
-                           Change settings of members without a restart.
+                           Show and change settings of members without a restart.
               upgrade      Shows and finishes an upgrade of MetaStore.
               snapshot     Backs up a cluster and creates a new cluster from a backup.
               backup       Keeps a continuous backup, from which any second can be restored.
               standby      Keeps a second cluster equal to this one or to etcd, and switches over to it.
-              check        Checks the data directory of a stopped member for corruption.
+              check        Checks a data directory, or the consistency and speed of a running cluster.
               cert         Creates certificates.
               bench        Generates load on a running cluster and measures it.
               shell, batch Run many commands in one process.

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  *   <li>{@code --port P}: listens for clients on localhost, with TLS if there is a certificate.
  *   <li>{@code --grpc-addr HOST:P} or {@code :P}: listens for clients on that host or on all
  *       interfaces. If both flags are given, this address comes first.
+ *   <li>{@code --rocksdb}: chooses that storage engine.
  * </ul>
  */
 final class ShortForms {
@@ -43,7 +44,19 @@ final class ShortForms {
         var forms = new ShortForms(settings);
         String host = forms.cluster();
         forms.clients(host);
+        forms.storage();
         return forms.settings;
+    }
+
+    private void storage() {
+        GivenSetting rocksdb = settings.remove("rocksdb");
+        GivenSetting storage = settings.get("storage");
+        if (rocksdb != null
+                && Boolean.parseBoolean(rocksdb.value())
+                && (storage == null || !storage.value().equals("rocksdb"))) {
+            conflicts(rocksdb, "storage");
+            set("storage", "rocksdb", rocksdb);
+        }
     }
 
     /** Expands id and cluster. Returns the host of this member's peer URL. */

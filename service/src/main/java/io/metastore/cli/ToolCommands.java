@@ -46,9 +46,12 @@ final class ToolCommands {
         return CommandGroup.of(
                         context,
                         "backup",
-                        "Keeps a continuous backup, from which any second can be restored.")
+                        "Keeps a continuous backup, from which any second can be restored.",
+                        "To get some keys back in a running cluster, see metastore undo --help.")
                 .addSubcommand(new BackupRunCommand(context))
                 .addSubcommand(new BackupListCommand(context))
+                .addSubcommand(new SnapshotRestoreCommand(context))
+                .addSubcommand(new BackupExportCommand(context))
                 .addSubcommand(new BackupVerifyCommand(context))
                 .addSubcommand(new BackupPruneCommand(context));
     }

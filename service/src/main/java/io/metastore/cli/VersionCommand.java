@@ -19,12 +19,6 @@ final class VersionCommand implements Callable<Integer> {
             description = "Fail if this program cannot run in a cluster of this level.")
     private int requiredLevel;
 
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Show this help.")
-    boolean help;
-
     VersionCommand(Console console) {
         this.console = console;
     }
@@ -33,8 +27,11 @@ final class VersionCommand implements Callable<Integer> {
     public Integer call() {
         if (requiredLevel > Level.HIGHEST.number()) {
             throw new ToolFailure(
-                    "this program cannot run at level %d; its highest level is %d"
-                            .formatted(requiredLevel, Level.HIGHEST.number()));
+                    "this program cannot run at level %d; its highest level is %d (since release %s)"
+                            .formatted(
+                                    requiredLevel,
+                                    Level.HIGHEST.number(),
+                                    Level.HIGHEST.release()));
         }
         console.print(Version.text());
         return ExitCode.OK;

@@ -33,15 +33,21 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The state at a point: its base, and the changes up to it. Used once, by one thread. */
 public final class Replay implements StateSource {
     private static final int BATCH_BYTES = 1024 * 1024;
     private static final int ROWS_AT_ONCE = 1000;
+    private static final int PAGE_KEYS = 100;
+    private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     /** Revisions get a time only between marks that are at most this far apart. */
     private static final long DATED_MILLIS_MAX = 2500;
@@ -93,6 +99,37 @@ public final class Replay implements StateSource {
             load(engine, RestoreOptions.DEFAULT);
             visit(new MvccStore(engine), prefix, visitor);
         }
+    }
+
+    /** Lets somebody read the keys, without making a data directory. */
+    public int withKeys(ToIntFunction<MvccStore> use) throws IOException {
+        try (Engine engine = temporaryEngine()) {
+            load(engine, RestoreOptions.DEFAULT);
+            return use.applyAsInt(new MvccStore(engine));
+        }
+    }
+
+    /** The keys with a prefix, a page at a time. */
+    public static Iterator<KeyValue> iterator(MvccStore keys, ByteString prefix) {
+        return Stream.iterate(
+                        page(keys, prefix, prefix),
+                        page -> !page.isEmpty(),
+                        page -> page(keys, prefix, page.get(page.size() - 1).getKey().concat(ZERO)))
+                .flatMap(List::stream)
+                .iterator();
+    }
+
+    private static List<KeyValue> page(MvccStore keys, ByteString prefix, ByteString from) {
+        List<KeyValue> page = new ArrayList<>();
+        try (ReadTxn read = keys.read()) {
+            read.visit(
+                    KeyRange.of(from.isEmpty() ? ZERO : from, ZERO),
+                    version ->
+                            version.getKey().startsWith(prefix)
+                                    && page.add(version)
+                                    && page.size() < PAGE_KEYS);
+        }
+        return page;
     }
 
     Engine temporaryEngine() throws IOException {

@@ -9,23 +9,24 @@ import java.util.Set;
  */
 public enum Level {
     /** Everything from before there were levels. */
-    INITIAL(0),
+    INITIAL(0, "0.1.0"),
 
     /** All members stop at fields of commands that they do not know, and tell their level. */
-    KNOWN_FIELDS(1),
+    KNOWN_FIELDS(1, "0.3.0"),
 
     /** Members compare a hash that they keep up as they write. RocksDB stores large values once. */
-    LARGE_STORES(2),
+    LARGE_STORES(2, "0.3.0"),
 
     /** The Raft log is in files of MetaStore's own format instead of RocksDB. */
-    LOG_SEGMENTS(3),
+    LOG_SEGMENTS(3, "0.3.0"),
 
     /** Entries carry the clock of the leader, and revisions have a time. */
-    TIMES(4, "metastore.CommandList.unix_seconds"),
+    TIMES(4, "0.3.0", "metastore.CommandList.unix_seconds"),
 
     /** A damaged member can be replaced in one command. */
     REPAIR(
             5,
+            "0.3.0",
             "metastore.Command.member_replacement",
             "metastore.MemberReplacement.id",
             "metastore.MemberReplacement.unix_seconds",
@@ -34,6 +35,7 @@ public enum Level {
     /** A cluster can be the standby of another one. */
     STANDBY(
             6,
+            "0.3.0",
             "metastore.Command.mode_change",
             "metastore.Command.import_part",
             "metastore.ModeChange.request",
@@ -63,11 +65,13 @@ public enum Level {
     public static final Level HIGHEST = values()[values().length - 1];
 
     private final int number;
+    private final String release;
 
     @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
     private final Set<String> fields;
 
-    Level(int number, String... fields) {
+    Level(int number, String release, String... fields) {
+        this.release = release;
         this.number = number;
         this.fields = Set.of(fields);
     }
@@ -75,6 +79,11 @@ public enum Level {
     /** The number in the log, on disk and for users. */
     public int number() {
         return number;
+    }
+
+    /** The first release that can run at this level. */
+    public String release() {
+        return release;
     }
 
     /** The full names of the protobuf fields that commands may contain from this level on. */

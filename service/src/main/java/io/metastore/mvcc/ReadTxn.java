@@ -178,7 +178,7 @@ public final class ReadTxn implements ReadView, AutoCloseable {
         return new TimeReader(snapshot);
     }
 
-    View view() {
+    public View view() {
         return snapshot;
     }
 

@@ -76,6 +76,11 @@ public final class TimeReader {
                     .setObstacle(
                             "that time has been compacted; the history begins with revision "
                                     + described(MetaRows.compact(view)));
+        } else if (revision == MetaRows.FIRST_REVISION && next != null) {
+            response.setRevision(revision)
+                    .setObstacle(
+                            "that time is before the first write, which is revision "
+                                    + described(next.revision()));
         } else if (revision == MetaRows.FIRST_REVISION
                 || (mark != null && (mark.timed() || mark.revision() > revision))) {
             response.setRevision(revision);

@@ -204,17 +204,21 @@ public final class NodeServices {
 
     private static LeaseService leases(Node node) {
         Replication log = node.replication;
-        return new LeaseService(
-                new LeaseReader(
-                        node.stores.engine(),
-                        node.stores.leases(),
-                        log.leaseClock(),
-                        log.headers(),
-                        node.environment.executors().workers()),
-                new LeaseGrants(node.settings.leaseTtlSecondsMin(), node.environment.randomLongs()),
-                log.proposals(),
-                log.reads(),
-                node.space().admission());
+        var service =
+                new LeaseService(
+                        new LeaseReader(
+                                node.stores.engine(),
+                                node.stores.leases(),
+                                log.leaseClock(),
+                                log.headers(),
+                                node.environment.executors().workers()),
+                        new LeaseGrants(
+                                node.settings.leaseTtlSecondsMin(), node.environment.randomLongs()),
+                        log.proposals(),
+                        log.reads(),
+                        node.space().admission());
+        service.setMax(node.settings.requests().leasesMax());
+        return service;
     }
 
     /** Creates the caller of each request. */

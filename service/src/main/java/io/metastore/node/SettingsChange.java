@@ -12,6 +12,7 @@ public final class SettingsChange {
         node.cluster().setLeaderPriority(settings.placement().leaderPriority());
         node.services().kv().setLimits(settings.kvLimits());
         node.watches().setLimits(settings.watches());
+        node.services().leases().setMax(settings.requests().leasesMax());
         node.lockWaiters().setMax(settings.requests().lockWaitersMax());
         node.replication.reads().setWaitingMax(settings.requests().waitingReadsMax());
         node.proposals().setWaitingMax(settings.proposals().queuedCommandsMax());

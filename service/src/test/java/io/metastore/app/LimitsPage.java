@@ -77,6 +77,7 @@ final class LimitsPage {
             Events on one stream that the client has not read|watch-buffer-bytes|etcd_debugging_mvcc_slow_watcher_total|The stream continues from the history and loses nothing.
             Previous values of one revision for a watcher: a third of this memory, and at most 1 GiB|message-memory-bytes|metastore_watcher_refusals_total|The watcher gets all earlier events. Then it is canceled with `mvcc: previous values are too large` and the revision.
             Event streams over HTTP|max-event-streams|metastore_http_requests_in_progress|429 with the code `TOO_MANY_REQUESTS`; an `EventSource` is told to [try again](rest.md#events)
+            Leases, by their number|max-leases|metastore_lease_refusals_total|The grant is rejected with `too many requests`.
             Leases|quota-backend-bytes|etcd_server_quota_backend_bytes|Leases are part of the data and count towards its quota.
             # Data
             Size of the data|quota-backend-bytes|etcd_server_quota_backend_bytes|`etcdserver: mvcc: database space exceeded`, and the alarm NOSPACE

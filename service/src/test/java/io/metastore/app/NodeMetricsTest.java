@@ -94,6 +94,7 @@ class NodeMetricsTest {
             metastore_member_trouble{cause="unreachable"} 0
             metastore_process_paused_seconds_total 0
             metastore_repair_last_timestamp_seconds 0
+            metastore_lease_refusals_total 0
             metastore_repair_refused 0
             metastore_repairs_total 0
             metastore_state_native_memory_bytes 0

@@ -1,5 +1,6 @@
 package io.metastore.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -7,6 +8,10 @@ import io.metastore.api.mvccpb.Event;
 import io.metastore.backup.BackupWriter;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.RevisionBump;
+import io.metastore.cli.etcdctl.Etcdctl;
+import io.metastore.cli.etcdctl.flags.Interaction;
+import io.metastore.cli.etcdctl.flags.Terminal;
+import io.metastore.cli.tool.snapshot.UndoBackups;
 import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.DirectoryShelf;
@@ -20,11 +25,14 @@ import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.feed.Base;
 import io.metastore.feed.Changes;
 import io.metastore.feed.Position;
+import io.metastore.grpc.SoloServer;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.TimeReader;
 import io.metastore.mvcc.WriteTxn;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,7 +42,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -164,6 +174,64 @@ class ContinuousBackupTest {
                 .contains("is not in the backup; the next good point is revision 1");
         assertThat(failure(at(11)))
                 .contains("is not in the backup; the last good point is revision 11");
+    }
+
+    @Test
+    void a_point_is_named_as_for_a_cluster() throws IOException {
+        tenSeconds();
+
+        assertThat(value("--before", START.plusSeconds(3).toString())).isEqualTo("at3");
+        assertThat(value("--at", START.plusSeconds(3).toString())).isEqualTo("at4");
+        assertThat(value("--rev=8")).isEqualTo("at7");
+        assertThat(value("--before=8")).isEqualTo("at6");
+        assertThat(failure(at(0))).contains("before the first write");
+        assertThat(run("backup export", "k", "--rev=8")).isZero();
+        assertThat(tool.out()).isEqualTo("{\"key\":\"k\",\"value\":\"at7\"}\n");
+        assertThat(run("backup restore", "--before=8", "--data-dir=" + directory.resolve("new")))
+                .isZero();
+        assertThat(tool.out()).contains("those of revision 7");
+    }
+
+    @Test
+    void undo_takes_from_the_backup_what_the_cluster_has_compacted() throws Exception {
+        tenSeconds();
+        try (var server = new SoloServer()) {
+            var out = new ByteArrayOutputStream();
+            var both = new PrintStream(out, true, UTF_8);
+            var terminal =
+                    new Terminal(
+                            InputStream.nullInputStream(),
+                            both,
+                            both,
+                            Map.of(
+                                    "ETCDCTL_ENDPOINTS",
+                                    server.endpoint(),
+                                    "ETCDCTL_COMMAND_TIMEOUT",
+                                    "60s"),
+                            Interaction.NONE);
+            var commands = new Etcdctl("metastore", terminal, UndoBackups::new);
+            List<String> lines = new ArrayList<>(Collections.nCopies(10, "put other 1"));
+            lines.addAll(
+                    List.of(
+                            "compaction 11",
+                            "undo k -wjson --backup=" + place(),
+                            "undo k -y --backup=%s --before=%s"
+                                    .formatted(place(), START.plusSeconds(3)),
+                            "get k"));
+
+            lines.forEach(
+                    line ->
+                            assertThat(commands.run(List.of(line.split(" ", -1))))
+                                    .as("%s", out)
+                                    .isZero());
+
+            assertThat(out.toString(UTF_8))
+                    .contains(
+                            "\"revision\":5,\"keys\":1,\"key\":\"k\",\"time\":\"2020-01-05T09:41:03Z\"",
+                            "using the backup",
+                            "of another cluster")
+                    .endsWith("1 key restored\nk\nat3\n");
+        }
     }
 
     @Test

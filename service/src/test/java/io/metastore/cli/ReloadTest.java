@@ -53,7 +53,8 @@ final class ReloadTest {
     private void start(String... flags) {
         ServerSettings settings = Resolving.settings(Map.of(), flags);
         current = new CurrentConfig(settings.node());
-        var level = new LogLevel(settings.node().logging().level(), levels::add, thread);
+        var level =
+                new LogLevel(settings.node().logging().level(), levels::add, line -> {}, thread);
         reloads = new Reloads(current, settings.files(), level, next -> List.of(), thread);
     }
 

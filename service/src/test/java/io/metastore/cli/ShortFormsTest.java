@@ -1,8 +1,10 @@
 package io.metastore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.app.config.NodeConfig;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,5 +35,23 @@ class ShortFormsTest {
         assertThat(node.urls().listenClient()).hasToString(listen);
         assertThat(node.urls().advertiseClient()).hasToString(advertise);
         assertThat(node.urls().listenPeer()).hasToString(listenPeer);
+    }
+
+    @Test
+    void an_engine_sizes_and_days_have_short_forms() {
+        NodeConfig node =
+                Resolving.flags(
+                        "--rocksdb",
+                        "--quota-backend-bytes=8GB",
+                        "--max-request-bytes=1.5MiB",
+                        "--auto-compaction-retention=1d");
+
+        assertThat(node.member().storage()).isEqualTo(NodeConfig.Storage.ROCKSDB);
+        assertThat(node.values().whole("quota-backend-bytes")).isEqualTo(8_000_000_000L);
+        assertThat(node.values().whole("max-request-bytes")).isEqualTo(1_572_864);
+        assertThat(node.compaction())
+                .isEqualTo(Resolving.flags("--auto-compaction-retention=24h").compaction());
+        assertThatThrownBy(() -> Resolving.flags("--rocksdb", "--storage=memory"))
+                .hasMessageContaining("cannot be combined");
     }
 }

@@ -279,7 +279,13 @@ class SnapshotRestoreTest {
         String advice = "\"snapshot restore %s\"".formatted(directory.resolve("prod"));
 
         assertRefused(file, advice);
-        assertThat(restore(file, "--key-file", "key")).isEqualTo(ExitCode.FAILURE);
+        assertThat(
+                        restore(
+                                file,
+                                "--key-file",
+                                Files.writeString(directory.resolve("key"), "5e".repeat(32))
+                                        .toString()))
+                .isEqualTo(ExitCode.FAILURE);
         assertThat(tool.err()).contains(advice);
         assertRefused(Files.copy(file, directory.resolve(file.getFileName())), "continuous backup");
     }

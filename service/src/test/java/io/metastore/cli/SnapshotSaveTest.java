@@ -1,5 +1,6 @@
 package io.metastore.cli;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.UnsafeByteOperations;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotSaveTest {
     private static final int PART_BYTES = 1000;
@@ -87,6 +89,49 @@ class SnapshotSaveTest {
         assertThat(save()).isZero();
         assertThat(Modes.of(file)).isEqualTo("600");
         assertThat(opened).isEmptyFile();
+    }
+
+    private String key(String digit) throws IOException {
+        return "--key-file="
+                + Files.writeString(directory.resolve("key" + digit), digit.repeat(64) + "\r\n");
+    }
+
+    @Test
+    void an_encrypted_snapshot_shows_nothing_and_needs_its_key() throws IOException {
+        assertThat(save(key("1"))).isZero();
+        String name = file.toString();
+
+        assertThat(new String(snapshot, ISO_8859_1)).contains("members");
+        assertThat(Files.readString(file, ISO_8859_1)).doesNotContain("members");
+        assertThat(tool.run("snapshot", "status", name, key("1"), "-wjson")).isZero();
+        assertThat(tool.out().strip()).isEqualTo(ToolRun.etcdStatus("3.7"));
+        assertThat(
+                        tool.run(
+                                "snapshot",
+                                "restore",
+                                name,
+                                key("1"),
+                                "--data-dir=" + directory.resolve("new")))
+                .isZero();
+        assertThat(tool.run("snapshot", "status", name)).isOne();
+        assertThat(tool.err()).contains("is encrypted; name its key");
+        assertThat(tool.run("snapshot", "status", name, key("2"))).isOne();
+        assertThat(tool.err()).contains("wrong key");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {60, 1000, -1})
+    void damage_to_an_encrypted_snapshot_is_not_taken_for_a_wrong_key(int place)
+            throws IOException {
+        assertThat(save(key("1"))).isZero();
+        byte[] bytes = Files.readAllBytes(file);
+        if (place > 0) {
+            bytes[place] ^= 1;
+        }
+        Files.write(file, Arrays.copyOf(bytes, bytes.length + Math.min(0, place)));
+
+        assertThat(tool.run("snapshot", "status", file.toString(), key("1"))).isOne();
+        assertThat(tool.err()).contains("is truncated or was changed");
     }
 
     @Test

@@ -181,7 +181,7 @@ public final class SoloMember implements AutoCloseable {
                         new AutoCompactionSettings(AutoCompactionSettings.Mode.REVISION, 0)),
                 new VerificationSettings(false, false, 0, 0),
                 new SpaceLimits(-1, OptionalLong.of(0), 256 << 20),
-                new RequestLimits(10_000, 65_536, 256, BACKUPS_MAX, 3_000),
+                new RequestLimits(10_000, 65_536, 256, BACKUPS_MAX, 3_000, 0),
                 AuthSettings.DEFAULT);
     }
 

@@ -245,7 +245,7 @@ final class SimulatedMember {
                         7, 10, new AutoCompactionSettings(AutoCompactionSettings.Mode.REVISION, 0)),
                 new VerificationSettings(false, true, 4_000, 3_000),
                 new SpaceLimits(-1, OptionalLong.of(0), 64 << 20),
-                new RequestLimits(10_000, 65_536, 256, 2, 3_000),
+                new RequestLimits(10_000, 65_536, 256, 2, 3_000, 0),
                 AuthSettings.DEFAULT);
     }
 

@@ -32,6 +32,17 @@ final class CommandLineIT {
         this.cluster = cluster;
     }
 
+    @Test
+    void the_cluster_is_consistent() {
+        Tool tool = run("check", "consistency", "--duration=2s");
+
+        assertThat(tool.out())
+                .as(tool.err())
+                .matches(
+                        "PASS: 0 faults in [1-9]\\d* writes and [1-9]\\d* reads; \\d+ requests failed\n");
+        assertThat(tool.exitCode()).isZero();
+    }
+
     /** One process runs all commands, because starting it takes most of the time. */
     @Test
     void keys_are_listed_compared_and_restored() throws IOException {

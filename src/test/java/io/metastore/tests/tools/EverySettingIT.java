@@ -31,7 +31,7 @@ final class EverySettingIT {
         settings = new TreeMap<>(DocumentedSettings.all());
         assertThat(settings).hasSizeGreaterThan(70);
         // These settings replace or hide others that are also given.
-        List.of("id", "cluster", "port", "grpc-addr", "config-file", "discovery-srv")
+        List.of("id", "cluster", "port", "grpc-addr", "rocksdb", "config-file", "discovery-srv")
                 .forEach(settings::remove);
         List<String> urls = urls(5);
         settings.put("name", "every");

@@ -12,6 +12,8 @@ import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
 import io.metastore.api.etcdserverpb.AuthUserAddRequest;
 import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
+import io.metastore.api.etcdserverpb.LeaseGrantRequest;
+import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
@@ -111,12 +113,21 @@ final class ReloadIT {
     }
 
     private void byCommandAndOverHttp(RunningTool member, Client client) throws Exception {
-        write("auto-compaction-retention: 100ms\n");
+        write("auto-compaction-retention: 100ms\nmax-leases: 1\n");
         Tool reload =
                 Tool.succeed(directory, "settings", "reload", "--cluster", "--endpoints", url);
         assertThat(reload.out()).contains(url + " has read", "changed max-txn-ops from 1 to 128");
         client.kv().txn(twoPuts());
         awaitLine(member, "compacted the history");
+        assertThat(Tool.succeed(directory, "settings", "show", "--endpoints", url).out())
+                .contains("  max-leases: 1\n");
+        assertThat(http("GET", "/api/v1/recent/events", "").body())
+                .contains("max-leases from 0 to 1");
+        var lease = LeaseGrantRequest.newBuilder().setTTL(600).build();
+        LeaseGrpc.newBlockingStub(client.channel()).leaseGrant(lease);
+        assertThatThrownBy(() -> LeaseGrpc.newBlockingStub(client.channel()).leaseGrant(lease))
+                .hasMessageContaining("too many requests");
+        assertThat(http("GET", "/metrics", "").body()).contains("metastore_lease_refusals_total 1");
 
         write("");
         assertThat(http("POST", "/api/v1/settings/reload", "").body())

@@ -8,9 +8,9 @@ import io.metastore.cli.etcdctl.browse.EditCommand;
 import io.metastore.cli.etcdctl.browse.FindCommand;
 import io.metastore.cli.etcdctl.browse.FolderCommands;
 import io.metastore.cli.etcdctl.browse.HistoryCommand;
-import io.metastore.cli.etcdctl.browse.RevisionCommands;
 import io.metastore.cli.etcdctl.browse.SizeCommand;
 import io.metastore.cli.etcdctl.cluster.AlarmCommands;
+import io.metastore.cli.etcdctl.cluster.CheckConsistencyCommand;
 import io.metastore.cli.etcdctl.cluster.CheckDatascaleCommand;
 import io.metastore.cli.etcdctl.cluster.CheckPerfCommand;
 import io.metastore.cli.etcdctl.cluster.DefragCommand;
@@ -37,6 +37,7 @@ import io.metastore.cli.etcdctl.lock.LockCommand;
 import io.metastore.cli.etcdctl.top.TopCommand;
 import io.metastore.cli.etcdctl.transfer.FileCommands;
 import io.metastore.cli.etcdctl.transfer.MirrorCommand;
+import io.metastore.cli.etcdctl.undo.RevisionCommands;
 import java.util.List;
 
 /** All commands. Only those that are needed are created, because that takes time. */
@@ -108,7 +109,8 @@ final class CommandTable {
             case "check" ->
                     Command.group(
                             "check",
-                            "Checks the speed and memory of a cluster.",
+                            "Checks the consistency, speed and memory of a cluster.",
+                            CheckConsistencyCommand.command(),
                             CheckPerfCommand.command(),
                             CheckDatascaleCommand.command());
             case "make-mirror" -> MirrorCommand.command();

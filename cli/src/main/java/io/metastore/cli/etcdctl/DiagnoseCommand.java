@@ -27,7 +27,7 @@ final class DiagnoseCommand {
         return Command.of(
                         "diagnose",
                         "[file]",
-                        "Writes the status, versions, health, hashes, alarms, metrics and settings of all"
+                        "Writes the status, versions, health, hashes, alarms, metrics, settings, latest events and figures of all"
                                 + " members to a ZIP file. It contains no keys, values or passwords.",
                         call -> run(call, program))
                 .with(

@@ -45,7 +45,14 @@ final class DiagnoseReport implements AutoCloseable {
                     "upgrade status");
 
     private static final List<String> PAGES =
-            List.of("metrics", "readyz?verbose", "version", "api/v1/status", "api/v1/settings");
+            List.of(
+                    "metrics",
+                    "readyz?verbose",
+                    "version",
+                    "api/v1/status",
+                    "api/v1/settings",
+                    "api/v1/recent/events",
+                    "api/v1/recent/figures");
 
     private final ZipOutputStream zip;
     private final Invocation call;

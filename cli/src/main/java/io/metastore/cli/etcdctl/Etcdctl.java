@@ -12,12 +12,15 @@ import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Terminal;
+import io.metastore.cli.etcdctl.undo.Backups;
+import io.metastore.cli.etcdctl.undo.UndoCommand;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.text.NearestName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -25,20 +28,33 @@ import java.util.stream.Stream;
  * command, and a name can be shortened as long as it is unique.
  */
 public final class Etcdctl {
-    /** Commands that run other commands or describe them. */
+    /** Commands that need something of this program. */
     private static final List<String> OF_PROGRAM =
-            List.of("batch", "shell", "console", "diagnose", "completion");
+            List.of(UndoCommand.NAME, "batch", "shell", "console", "diagnose", "completion");
 
     private static final Flag HELP = Flag.bool("help", "Show the help.").or('h');
 
     private final String program;
     private final Terminal terminal;
     private final HelpText help;
+    private final Supplier<Backups> backups;
 
     /**
      * @param program the name that the user has called, for messages
      */
     public Etcdctl(String program, Terminal terminal) {
+        this(
+                program,
+                terminal,
+                () -> {
+                    throw CommandFailure.arguments(
+                            "--backup works only in a command of its own: metastore undo");
+                });
+    }
+
+    /** For a process that has the libraries to read continuous backups. */
+    public Etcdctl(String program, Terminal terminal, Supplier<Backups> backups) {
+        this.backups = backups;
         this.program = program;
         this.terminal =
                 program.equals(Invocation.ETCDCTL) ? terminal.withoutInteraction() : terminal;
@@ -47,6 +63,7 @@ public final class Etcdctl {
 
     private Command create(String name) {
         return switch (name) {
+            case UndoCommand.NAME -> UndoCommand.command(backups);
             case "batch" -> BatchCommand.command(this::run);
             case "shell" -> ShellCommand.command(this::run);
             case "console" -> ConsoleCommand.command();
@@ -106,7 +123,14 @@ public final class Etcdctl {
         String path = command.name();
         if (command.isGroup()) {
             List<String> names = command.subcommands().stream().map(Command::name).toList();
-            Optional<Command> below = takeWord(rest, names).flatMap(name -> below(command, name));
+            Optional<String> word = takeWord(rest, names);
+            Optional<Command> below = word.flatMap(name -> below(command, name));
+            if (below.isEmpty() && word.isPresent() && !program.equals(Invocation.ETCDCTL)) {
+                throw new CommandFailure(
+                        ExitCodes.ERROR,
+                        "unknown command \"%s\" for \"%s %s\"; there are: %s"
+                                .formatted(word.get(), program, path, String.join(", ", names)));
+            }
             if (below.isEmpty()) {
                 terminal.print(help.of(path, command));
                 return ExitCodes.OK;

@@ -3,7 +3,7 @@ package io.metastore.cli.tool;
 import picocli.CommandLine.Option;
 
 /** The help flag of all commands. */
-final class HelpOption {
+public final class HelpOption {
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,

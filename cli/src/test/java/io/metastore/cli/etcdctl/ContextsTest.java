@@ -109,4 +109,23 @@ class ContextsTest {
         assertThat(Contexts.takeName(command)).isEmpty();
         assertThat(command).hasSize(5);
     }
+
+    @Test
+    void the_source_of_a_standby_can_be_a_context() {
+        run("context add old --endpoints 10.1.0.1:2379 --user root --cacert /ca.crt");
+        var home = Map.of("XDG_CONFIG_HOME", directory.toString());
+
+        assertThat(
+                        Contexts.withSource(
+                                List.of("standby", "follow", "--from", "old", "--from-user=me"),
+                                home))
+                .containsExactly(
+                        "standby",
+                        "follow",
+                        "--from-user=me",
+                        "--from=10.1.0.1:2379",
+                        "--from-cacert=/ca.crt");
+        assertThat(Contexts.withSource(List.of("standby", "follow", "--from=old:2379"), home))
+                .containsExactly("standby", "follow", "--from=old:2379");
+    }
 }

@@ -19,6 +19,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class RestoreKeysTest {
+    private static final String WARNING =
+            "\u001b[1;31mThis deletes 2 keys that did not exist then.\u001b[0m\n";
+
     /** The keys at each revision. */
     private static final Map<Long, List<String>> KEYS =
             Map.of(
@@ -51,8 +54,10 @@ class RestoreKeysTest {
 
         @Override
         public void txn(TxnRequest request, StreamObserver<TxnResponse> to) {
-            String action = request.getSuccess(0).hasRequestPut() ? "put " : "del ";
-            changes.add(action + request.getCompare(0).getKey().toStringUtf8());
+            for (int i = 0; i < request.getSuccessCount(); i++) {
+                String action = request.getSuccess(i).hasRequestPut() ? "put " : "del ";
+                changes.add(action + request.getCompare(i).getKey().toStringUtf8());
+            }
             to.onNext(TxnResponse.newBuilder().setSucceeded(true).build());
             to.onCompleted();
         }
@@ -74,7 +79,9 @@ class RestoreKeysTest {
         assertThat(changes).isEmpty();
         assertThat(etcdctl.out()).isEqualTo("+ /a\n- /b\n- /c\n");
         assertThat(etcdctl.err())
-                .isEqualTo("Restore 1 key and delete 2 keys? [y/N] Error: nothing was changed\n");
+                .isEqualTo(
+                        WARNING
+                                + "Restore 1 key and delete 2 keys? [y/N] Error: nothing was changed\n");
     }
 
     @Test
@@ -83,7 +90,7 @@ class RestoreKeysTest {
 
         assertThat(changes).containsExactly("del /b", "del /c");
         assertThat(etcdctl.out()).isEqualTo("- /b\n- /c\n");
-        assertThat(etcdctl.err()).isEqualTo("Delete 2 keys? [y/N] 2 keys deleted\n");
+        assertThat(etcdctl.err()).isEqualTo(WARNING + "Delete 2 keys? [y/N] 2 keys deleted\n");
     }
 
     @Test
@@ -99,7 +106,7 @@ class RestoreKeysTest {
         assertThat(restore("", "--rev 2 --yes")).isZero();
 
         assertThat(changes).containsExactly("put /a", "del /b", "del /c");
-        assertThat(etcdctl.err()).isEqualTo("1 key restored, 2 keys deleted\n");
+        assertThat(etcdctl.err()).isEqualTo(WARNING + "1 key restored, 2 keys deleted\n");
     }
 
     @Test
@@ -116,6 +123,7 @@ class RestoreKeysTest {
         assertThat(restore("", "--rev 2 --dry-run")).isZero();
 
         assertThat(changes).isEmpty();
-        assertThat(etcdctl.err()).isEqualTo("1 key would be restored, 2 keys would be deleted\n");
+        assertThat(etcdctl.err())
+                .isEqualTo(WARNING + "1 key would be restored, 2 keys would be deleted\n");
     }
 }

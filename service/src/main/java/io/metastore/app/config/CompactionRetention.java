@@ -3,6 +3,7 @@ package io.metastore.app.config;
 import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.maintenance.AutoCompactionSettings.Mode;
 import io.metastore.text.GoDuration;
+import io.metastore.text.Times;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
@@ -43,11 +44,11 @@ final class CompactionRetention {
     private static Duration duration(String text) {
         Duration duration;
         try {
-            duration = GoDuration.parse(text);
+            duration = text.contains("d") ? Times.duration(text) : GoDuration.parse(text);
         } catch (IllegalArgumentException malformed) {
             throw new SettingException(
                     ("auto-compaction-retention: bad value \"%s\"; allowed: a whole number of hours"
-                                    + " or revisions, or a duration such as 30m or 24h")
+                                    + " or revisions, or a duration such as 30m, 24h or 7d")
                             .formatted(text));
         }
         if (duration.isNegative()) {

@@ -155,7 +155,8 @@ public final class NodeConfigMapping {
                 values.count("max-waiting-reads"),
                 values.count("max-waiting-searches"),
                 values.count("max-concurrent-snapshots"),
-                values.millis("connection-stall-timeout", STALL_MILLIS_MIN));
+                values.millis("connection-stall-timeout", STALL_MILLIS_MIN),
+                values.count("max-leases"));
     }
 
     private static ConnectionLimits connections(SettingValues values) {

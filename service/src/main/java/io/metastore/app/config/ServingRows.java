@@ -34,6 +34,7 @@ final class ServingRows {
             override-file|path||EFFECTIVE|YAML file with reloadable settings, which override all other sources. The member reloads by itself when the file changes. A missing file counts as empty.
             leader-priority|int 0 1000000|1|RELOADABLE|The leader hands over to a voter with a higher number that has kept up for 30 s. Use 0 for a member that should not lead; it still can if it is needed.
             learner-serves-clients|bool|false|EFFECTIVE|As a learner, this member also serves watches, linearizable reads and writes, and counts as ready. That makes it a read replica.
+            rocksdb|bool|false|EFFECTIVE|The same as --storage rocksdb.
             id|int 1 7||EFFECTIVE|Position of this member in --cluster, starting with 1. Its name becomes node<id>.
             cluster|urls||EFFECTIVE|Peer URLs of all members in order. Replaces name, initial-cluster and initial-advertise-peer-urls.
             port|text||EFFECTIVE|Client port on localhost, with TLS if cert-file or auto-tls is given. Replaces listen-client-urls.
@@ -47,6 +48,7 @@ final class ServingRows {
             max-connections|int 1 2147483647|10000|RELOADABLE|Maximum number of client connections to each URL that the member listens on.
             max-connections-per-address|int 1 2147483647|5000|RELOADABLE|Maximum number of those connections from one IP address.
             max-open-calls|int 0 2147483647|0|RELOADABLE|Maximum number of gRPC calls in progress, including streams, for all clients together. 0 means 10000, plus one for every 64 KiB of heap.
+            max-leases|int 0 2147483647|0|RELOADABLE|Maximum number of leases in the cluster. A member rejects further grants, but those that are under way may exceed it. 0 means no limit.
             max-watchers|int 0|0|RELOADABLE|Maximum number of watchers for all clients together. 0 means 100000, plus one for every 4 KiB of heap.
             connection-start-timeout|duration|10s|RELOADABLE|Time that a new connection has until its first request, or until HTTP/2 has started.
             connection-overhead-bytes|int 1 2147483647|65536|EFFECTIVE|Bytes that a client may send each second on one HTTP/2 connection beside its requests, such as pings. A new connection may send four times as many at once.

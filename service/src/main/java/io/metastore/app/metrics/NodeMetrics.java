@@ -33,6 +33,10 @@ public final class NodeMetrics {
         changes(node.stats());
         state(node.stateFigures());
         watches(node.watches().stats());
+        meters.counter(
+                "metastore_lease_refusals_total",
+                "Number of leases that were refused at max-leases.",
+                node.services().leases()::refusals);
         leases(node.stats());
     }
 

@@ -21,6 +21,7 @@ public final class LogLevel {
     private static final Logger LOG = Logger.getLogger(LogLevel.class);
 
     private final Consumer<String> output;
+    private final Consumer<LogLine> timeline;
     private final ScheduledExecutorService timer;
     private String configured;
     private String level;
@@ -29,7 +30,12 @@ public final class LogLevel {
     /** Counts the changes, because an end that has begun to run cannot be cancelled. */
     private long changes;
 
-    public LogLevel(String configured, Consumer<String> output, ScheduledExecutorService timer) {
+    public LogLevel(
+            String configured,
+            Consumer<String> output,
+            Consumer<LogLine> timeline,
+            ScheduledExecutorService timer) {
+        this.timeline = timeline;
         this.configured = configured;
         this.level = configured;
         this.output = output;
@@ -56,6 +62,7 @@ public final class LogLevel {
             use(wanted, line);
         } else {
             line.to(LOG);
+            timeline.accept(line);
         }
     }
 
@@ -69,7 +76,9 @@ public final class LogLevel {
         use(
                 wanted,
                 LogLine.info(
-                        "the log level is %s for %s".formatted(wanted, GoDuration.text(duration))));
+                                "the log level is %s for %s"
+                                        .formatted(wanted, GoDuration.text(duration)))
+                        .event("log-level"));
         long change = changes;
         end = timer.schedule(() -> restore(change), duration.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -89,12 +98,16 @@ public final class LogLevel {
 
     private synchronized void restore(long change) {
         if (change == changes && end != null) {
-            use(configured, LogLine.info("the log level is %s again".formatted(configured)));
+            use(
+                    configured,
+                    LogLine.info("the log level is %s again".formatted(configured))
+                            .event("log-level"));
         }
     }
 
     /** The line appears if the old or the new level shows it. */
     private void use(String wanted, LogLine line) {
+        timeline.accept(line);
         changes++;
         if (end != null) {
             end.cancel(false);

@@ -248,7 +248,8 @@ public final class Reloads implements RunningSettings, AutoCloseable {
         return LogLine.info(
                         "reloaded the settings: "
                                 + (changes.isEmpty() ? "nothing has changed" : changes))
-                .detail("files", response.getFilesList());
+                .detail("files", response.getFilesList())
+                .event("settings");
     }
 
     /** Whether the last reload has accepted the files; true before the first one. */

@@ -180,6 +180,12 @@ public final class Caller implements Executor {
         return permitted(request, PermissionCheck::root, operation);
     }
 
+    /** Runs an operation that changes nothing, shows no values, and is also for observers. */
+    public <T> CompletionStage<T> observing(
+            Message request, Supplier<CompletionStage<T>> operation) {
+        return permitted(request, PermissionCheck::observer, operation);
+    }
+
     /**
      * Reads from the applied state if this caller has the permission for it, both before and after
      * the read. So the response never contains anything that was written after the permission was

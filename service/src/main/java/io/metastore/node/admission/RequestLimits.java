@@ -9,10 +9,12 @@ package io.metastore.node.admission;
  *     are rejected
  * @param backupsMax backups that are sent at the same time; further ones are rejected
  * @param stallMillisMax how long a client may make no progress while others wait for its memory
+ * @param leasesMax leases in the cluster; further ones are rejected, unless it is 0
  */
 public record RequestLimits(
         int lockWaitersMax,
         int waitingReadsMax,
         int waitingSearchesMax,
         int backupsMax,
-        long stallMillisMax) {}
+        long stallMillisMax,
+        int leasesMax) {}

@@ -5,6 +5,7 @@ import io.metastore.mvcc.HistoryReader;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.access.Caller;
 import io.metastore.node.traffic.Target;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
@@ -32,6 +33,19 @@ public final class BrowseService {
     /** Requests that were rejected because too many others were waiting. */
     public long rejected() {
         return reader.rejected() + searchers.rejected();
+    }
+
+    /** When a revision was made, in seconds since 1970; 0 if it has no time. Reads one row. */
+    public long secondOf(long revision) {
+        return reader.readNow(txn -> txn.times().secondOf(revision));
+    }
+
+    /** The same for many revisions, of keys that the caller has read. */
+    public CompletionStage<List<Long>> secondsOf(List<Long> revisions, Caller caller) {
+        return reader.read(
+                true,
+                caller,
+                (txn, room) -> revisions.stream().map(txn.times()::secondOf).toList());
     }
 
     /** One level of the keys below a prefix. */
@@ -115,7 +129,7 @@ public final class BrowseService {
                         (txn, room) -> {
                             ReadAccess.requireAll(
                                     KeyRange.of(request.key(), request.rangeEnd()), caller);
-                            return new DifferenceReader(request, room).read(txn);
+                            return new DifferenceReader(txn, request, room).read();
                         });
         return request.dryRun()
                 ? differences.thenApply(Restorer::planned)

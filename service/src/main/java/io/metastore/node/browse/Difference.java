@@ -9,10 +9,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param modRevision its mod revision at the later one; 0 if it did not exist
  * @param past its version at the earlier one; null if it did not exist
+ * @param lease the one that it gets
  */
-record Difference(ByteString key, long modRevision, @Nullable KeyValue past) {
+record Difference(ByteString key, long modRevision, @Nullable KeyValue past, long lease) {
     Restored.Key shown() {
-        return new Restored.Key(key, past == null, past == null ? 0 : past.getValue().size());
+        return new Restored.Key(
+                key,
+                past == null,
+                past == null ? 0 : past.getValue().size(),
+                past != null && past.getLease() != 0 && lease == 0);
     }
 
     /** The approximate size of the operation that puts the key back. */

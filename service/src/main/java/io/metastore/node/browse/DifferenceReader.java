@@ -2,6 +2,7 @@ package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.lease.LeaseStore;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
@@ -20,16 +21,18 @@ final class DifferenceReader {
     /** Differences in one step. */
     static final int KEYS_MAX = 1_000;
 
+    private final ReadTxn txn;
     private final RestoreRequest request;
     private final PageBudget budget;
     private final List<Difference> differences = new ArrayList<>();
 
-    DifferenceReader(RestoreRequest request, AnswerRoom room) {
+    DifferenceReader(ReadTxn txn, RestoreRequest request, AnswerRoom room) {
+        this.txn = txn;
         this.request = request;
         this.budget = new PageBudget(room);
     }
 
-    Differences read(ReadTxn txn) {
+    Differences read() {
         long seen = txn.resolve(request.seen());
         KeyRange range = KeyRange.of(request.key(), request.rangeEnd());
         ReadableKeys keys = new ReadableKeys(List.of(range), false);
@@ -50,9 +53,10 @@ final class DifferenceReader {
                 return key;
             }
             if (order < 0) {
-                add(new Difference(key, present.walk.modRevision(), null));
+                add(new Difference(key, present.walk.modRevision(), null, 0));
             } else if (order > 0) {
-                add(new Difference(key, 0, past.walk.version()));
+                KeyValue old = past.walk.version();
+                add(new Difference(key, 0, old, lease(old, 0)));
             } else if (present.walk.modRevision() != past.walk.modRevision()) {
                 addIfChanged(key, present.walk, past.walk.version());
             }
@@ -67,11 +71,18 @@ final class DifferenceReader {
     }
 
     private void addIfChanged(ByteString key, ReadableWalk present, KeyValue past) {
-        ByteString value = present.version().getValue();
+        KeyValue now = present.version();
+        ByteString value = now.getValue();
         budget.read((long) value.size() + past.getValue().size());
         if (!value.equals(past.getValue())) {
-            add(new Difference(key, present.modRevision(), past));
+            add(new Difference(key, present.modRevision(), past, lease(past, now.getLease())));
         }
+    }
+
+    /** A key that had a lease gets that one, or else keeps its present one. */
+    private long lease(KeyValue past, long present) {
+        long old = past.getLease();
+        return old == 0 || LeaseStore.find(txn.view(), old) != null ? old : present;
     }
 
     private void add(Difference difference) {

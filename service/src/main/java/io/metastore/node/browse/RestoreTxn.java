@@ -26,7 +26,8 @@ final class RestoreTxn {
                 txn.addSuccessBuilder()
                         .getRequestPutBuilder()
                         .setKey(key)
-                        .setValue(difference.past().getValue());
+                        .setValue(difference.past().getValue())
+                        .setLease(difference.lease());
             }
             txn.addFailureBuilder().getRequestRangeBuilder().setKey(key).setKeysOnly(true);
         }

@@ -28,6 +28,7 @@ public record Restored(
      *
      * @param deleted whether it was deleted, because it did not exist at the earlier revision
      * @param valueBytes the size of the value that it got
+     * @param leaseEnded whether it had a lease, and has none now
      */
-    public record Key(ByteString key, boolean deleted, int valueBytes) {}
+    public record Key(ByteString key, boolean deleted, int valueBytes, boolean leaseEnded) {}
 }

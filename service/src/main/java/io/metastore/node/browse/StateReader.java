@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the applied state on the threads for browsing. Any thread. */
@@ -110,6 +111,11 @@ public final class StateReader {
         try (ReadTxn txn = store.read()) {
             return guard.read(() -> work.apply(txn, room));
         }
+    }
+
+    /** For a read of a few rows, on the caller's thread. */
+    <T> T readNow(Function<ReadTxn, T> work) {
+        return read((txn, room) -> work.apply(txn), AnswerRoom.UNBOUNDED);
     }
 
     /** Reads that were rejected because too many others were waiting. */

@@ -45,6 +45,10 @@ public final class LeaseReader {
         return response.build();
     }
 
+    int count() {
+        return leases.count();
+    }
+
     /** Where to read all leases, because there may be many. */
     Executor workers() {
         return workers;

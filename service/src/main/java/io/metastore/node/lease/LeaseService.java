@@ -24,6 +24,7 @@ import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.Proposals;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -37,6 +38,8 @@ public final class LeaseService {
     private final Proposals proposals;
     private final LinearizableReads reads;
     private final Admission admission;
+    private final LongAdder refusals = new LongAdder();
+    private volatile int max;
 
     public LeaseService(
             LeaseReader reader,
@@ -51,6 +54,16 @@ public final class LeaseService {
         this.admission = admission;
     }
 
+    /** Limits the number of leases, unless it is 0. */
+    public void setMax(int leases) {
+        max = leases;
+    }
+
+    /** Grants that were rejected because there were too many leases. */
+    public long refusals() {
+        return refusals.sum();
+    }
+
     public CompletionStage<LeaseGrantResponse> grant(LeaseGrantRequest request, Caller caller) {
         Supplier<CompletionStage<LeaseGrantResponse>> write = () -> proposeGrant(request, caller);
         return admission
@@ -61,6 +74,11 @@ public final class LeaseService {
 
     private CompletionStage<LeaseGrantResponse> proposeGrant(
             LeaseGrantRequest request, Caller caller) {
+        int limit = max;
+        if (limit > 0 && reader.count() >= limit) {
+            refusals.increment();
+            throw EtcdError.TOO_MANY_REQUESTS.exception();
+        }
         Command.Builder command = Command.newBuilder().setLeaseGrant(grants.complete(request));
         return propose(command, LeaseGrantResponse.class, caller);
     }

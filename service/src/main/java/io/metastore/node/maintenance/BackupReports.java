@@ -65,9 +65,9 @@ public final class BackupReports {
                 });
     }
 
-    /** Only for root, because the reports name buckets and files. */
+    /** Only for root and observers, because the reports name buckets and files. */
     public CompletionStage<Joined> read(Caller caller) {
-        return caller.administering(StatusRequest.getDefaultInstance(), () -> askAll(caller));
+        return caller.observing(StatusRequest.getDefaultInstance(), () -> askAll(caller));
     }
 
     /** What this member tells the others. */

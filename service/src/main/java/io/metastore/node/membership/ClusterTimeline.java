@@ -68,6 +68,11 @@ public final class ClusterTimeline {
         return response.build();
     }
 
+    /** For an event that has been logged outside of the node. */
+    public void keep(LogLine line) {
+        timeline.add(line);
+    }
+
     private static TimelineEvent event(Timeline.Entry entry) {
         LogLine line = entry.line();
         var event =

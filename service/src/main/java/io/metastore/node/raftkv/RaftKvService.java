@@ -23,6 +23,7 @@ import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.RepeatableWrites;
 import io.metastore.node.kv.RepeatableWrites.Answer;
 import io.metastore.node.kv.RequestId;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** The calls of {@code raftkv.v1.RaftKVService}. Any thread. */
@@ -94,7 +95,14 @@ public final class RaftKvService {
                         response -> {
                             GetResponse.Builder answer = GetResponse.newBuilder();
                             response.getKvsList()
-                                    .forEach(version -> answer.setKv(ScanPages.kv(version)));
+                                    .forEach(
+                                            version ->
+                                                    answer.setKv(
+                                                            ScanPages.kv(version).toBuilder()
+                                                                    .setTimestamp(
+                                                                            browsing.secondOf(
+                                                                                    version
+                                                                                            .getModRevision()))));
                             return answer.setRevision(response.getHeader().getRevision()).build();
                         });
     }
@@ -108,7 +116,22 @@ public final class RaftKvService {
                         request.getLimit() <= 0 ? SCAN_LIMIT : request.getLimit(),
                         !request.getKeysOnly(),
                         new ReadPoint(request.getNext().getRevision(), request.getSerializable()));
-        return browsing.children(level, caller).thenApply(ScanPages::response);
+        return browsing.children(level, caller)
+                .thenApply(ScanPages::response)
+                .thenCompose(page -> dated(page, caller));
+    }
+
+    private CompletionStage<ScanResponse> dated(ScanResponse page, Caller caller) {
+        List<Long> revisions = page.getKvsList().stream().map(key -> key.getModRevision()).toList();
+        return browsing.secondsOf(revisions, caller)
+                .thenApply(
+                        seconds -> {
+                            ScanResponse.Builder dated = page.toBuilder();
+                            for (int i = 0; i < seconds.size(); i++) {
+                                dated.getKvsBuilder(i).setTimestamp(seconds.get(i));
+                            }
+                            return dated.build();
+                        });
     }
 
     public CompletionStage<GetClusterStatusResponse> clusterStatus(

@@ -25,7 +25,7 @@ public final class SettingsService {
 
     /** No setting is a secret: passwords and keys are in files. */
     public CompletionStage<Map<String, String>> changed(Caller caller) {
-        return caller.administering(
+        return caller.observing(
                 StatusRequest.getDefaultInstance(),
                 () -> CompletableFuture.completedFuture(settings.changed()));
     }
@@ -53,7 +53,7 @@ public final class SettingsService {
                                         CompletableFuture.completedFuture(
                                                 settings.logLevel(request)));
         return request.getLogLevel().isEmpty()
-                ? caller.administering(request, operation)
+                ? caller.observing(request, operation)
                 : caller.changing(request, PermissionCheck::root, operation);
     }
 

@@ -77,7 +77,7 @@ public final class SpaceService {
     public CompletionStage<SpaceResponse> space(SpaceRequest request, Caller caller) {
         return caller.reading(
                 request,
-                PermissionCheck::root,
+                PermissionCheck::observer,
                 () -> {
                     int limit = TopLimits.rows(request.getLimit());
                     return round(Prefixes.detached(request.getPrefix()))

@@ -83,7 +83,7 @@ public final class TopService {
      * beyond {@link TopLimits}, and with TOO_MANY_REQUESTS if this member runs too many.
      */
     public CompletionStage<TopResponse> top(TopRequest request, Caller caller) {
-        return caller.reading(request, PermissionCheck::root, () -> askAll(request, caller));
+        return caller.reading(request, PermissionCheck::observer, () -> askAll(request, caller));
     }
 
     /** Counts the traffic of this member. The only member in the response tells its state. */

@@ -105,7 +105,7 @@ public final class UpgradeService {
 
     public CompletionStage<UpgradeStatusResponse> status(
             UpgradeStatusRequest request, Caller caller) {
-        return caller.administering(
+        return caller.observing(
                 request, () -> survey().thenApplyAsync(Survey::status, caller.executor()));
     }
 

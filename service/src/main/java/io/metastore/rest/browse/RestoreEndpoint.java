@@ -81,6 +81,9 @@ public final class RestoreEndpoint {
                         json.writeStringField("type", key.deleted() ? "delete" : "put");
                         BytesFormat.TEXT.write(json, "key", key.key());
                         json.writeNumberField("valueBytes", key.valueBytes());
+                        if (key.leaseEnded()) {
+                            json.writeBooleanField("leaseEnded", true);
+                        }
                         json.writeEndObject();
                     }
                     json.writeEndArray();

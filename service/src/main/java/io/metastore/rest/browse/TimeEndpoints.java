@@ -97,7 +97,8 @@ public final class TimeEndpoints {
         return times.revisionAt(request.build(), call.caller())
                 .thenApply(
                         found -> {
-                            if (found.getRevision() == 0) {
+                            if (found.getRevision() == 0
+                                    || (shift == 0 && !found.getObstacle().isEmpty())) {
                                 throw Parameters.invalid(
                                         time, "has no revision: " + found.getObstacle());
                             }

@@ -131,7 +131,7 @@ public final class RecentResource {
             summary = "How far back and how recently continuous backups can restore the cluster.",
             description =
                     "From all members that respond. Each keeps the last report for up to 16"
-                            + " locations for a day. Only for the role root.")
+                            + " locations for a day. Only for the roles root and metastore-observer.")
     public Uni<ContinuousBackups> listRecentBackups(@Context Call call) {
         return uni(node.services().backupReports().read(call.caller()))
                 .map(

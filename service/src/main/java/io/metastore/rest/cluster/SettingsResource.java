@@ -39,7 +39,7 @@ public final class SettingsResource {
     @GET
     @Operation(
             summary = "The settings in effect at this member that do not have their defaults.",
-            description = "Only for the role root.")
+            description = "Only for the roles root and metastore-observer.")
     public Uni<Map<String, String>> getSettings(@Context Call call) {
         return uni(settings.changed(call.caller()));
     }

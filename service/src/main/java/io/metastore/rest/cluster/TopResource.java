@@ -43,7 +43,7 @@ public final class TopResource {
             summary = "The busiest clients, prefixes and keys, and how each member is.",
             description =
                     "All members count for the interval, and then the response comes. Figures are"
-                            + " per second. Only for the role root.")
+                            + " per second. Only for the roles root and metastore-observer.")
     @Parameter(
             name = "interval",
             in = QUERY,
@@ -88,7 +88,7 @@ public final class TopResource {
             summary = "The prefixes that take the most space, with live data and history apart.",
             description =
                     "Reads the data of this member slowly, for about two seconds. Unless the result"
-                            + " is complete, the same request continues. Only for the role root.")
+                            + " is complete, the same request continues. Only for the roles root and metastore-observer.")
     @Parameter(
             name = "limit",
             in = QUERY,

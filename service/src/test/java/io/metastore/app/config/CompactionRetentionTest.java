@@ -30,7 +30,7 @@ final class CompactionRetentionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"abc", "-1", "1.5", "1h30", "1d"})
+    @CsvSource({"abc", "-1", "1.5", "1h30", "1w"})
     void what_is_neither_is_rejected_with_what_is_allowed(String text) {
         for (Mode mode : Mode.values()) {
             assertThatThrownBy(

@@ -57,7 +57,7 @@ class SettingsTableTest {
 
     /** Settings that the command line replaces by others. */
     private static final Set<String> EXPANDED_BEFORE =
-            Set.of("config-file", "override-file", "id", "cluster", "port", "grpc-addr");
+            Set.of("config-file", "override-file", "id", "cluster", "port", "grpc-addr", "rocksdb");
 
     static Stream<String> etcdFlags() {
         return Arrays.stream(ETCD_FLAGS.trim().split("\\s+"));

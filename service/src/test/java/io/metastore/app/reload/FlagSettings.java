@@ -35,7 +35,7 @@ public final class FlagSettings {
                 new Reloads(
                         new CurrentConfig(CONFIG),
                         files,
-                        new LogLevel("info", level -> {}, thread),
+                        new LogLevel("info", level -> {}, line -> {}, thread),
                         next -> List.of(),
                         thread));
     }

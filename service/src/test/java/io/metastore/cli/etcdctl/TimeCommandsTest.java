@@ -48,7 +48,9 @@ final class TimeCommandsTest {
             assertThat(script.err()).startsWith(Times.chosen(good, ZoneId.systemDefault(), 2));
             assertThat(script.run("export", at)).isZero();
             assertThat(script.out()).isEqualTo("{\"key\":\"/a\",\"value\":\"good\"}\n");
-            assertThat(script.run("diff", "/", "--at=1h", at)).isZero();
+            assertThat(script.run("restore-keys", "/", "--at=1h")).isOne();
+            assertThat(script.err()).contains("before the first write");
+            assertThat(script.run("diff", "--prefix", "/", "--before=2", "--before=3")).isZero();
             assertThat(script.out()).isEqualTo("+ /a\n");
             assertThat(script.run("restore-keys", "--prefix=/", at)).isZero();
             assertThat(script.run("get", "/a")).isZero();

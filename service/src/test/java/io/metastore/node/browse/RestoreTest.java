@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.metastore.Seeds;
 import io.metastore.api.RangeEnds;
+import io.metastore.api.etcdserverpb.LeaseGrantRequest;
+import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
+import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.command.Command;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.node.access.Caller;
@@ -66,6 +70,44 @@ final class RestoreTest {
             delete(key);
         } else {
             put(key, bytes("value" + number % 7));
+        }
+    }
+
+    @Test
+    void a_key_gets_its_lease_back_if_that_exists() {
+        for (long lease : new long[] {1, 2}) {
+            member.member.carryOut(
+                    Command.newBuilder()
+                            .setLeaseGrant(LeaseGrantRequest.newBuilder().setID(lease).setTTL(600))
+                            .build());
+            member.member.carryOut(
+                    Command.newBuilder()
+                            .setPut(
+                                    PutRequest.newBuilder()
+                                            .setKey(bytes("k" + lease))
+                                            .setLease(lease))
+                            .build());
+        }
+        member.delete(bytes("k1"));
+        member.member.carryOut(
+                Command.newBuilder()
+                        .setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(2))
+                        .build());
+
+        assertThat(restore(bytes("k"), 3, 0, false).keys())
+                .extracting(Restored.Key::leaseEnded)
+                .containsExactly(false, true);
+        try (var read = member.member.store.read()) {
+            assertThat(
+                            read.range(
+                                            RangeRequest.newBuilder()
+                                                    .setKey(bytes("k"))
+                                                    .setRangeEnd(bytes("l"))
+                                                    .build(),
+                                            AnswerRoom.UNBOUNDED)
+                                    .getKvsList())
+                    .extracting(key -> key.getLease())
+                    .containsExactly(1L, 0L);
         }
     }
 

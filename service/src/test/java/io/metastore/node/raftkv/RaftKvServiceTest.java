@@ -23,6 +23,7 @@ import io.metastore.api.raftkv.ScanResponse;
 import io.metastore.node.SoloMember;
 import io.metastore.node.access.Caller;
 import io.metastore.node.kv.RequestIdInUseException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -95,6 +96,18 @@ final class RaftKvServiceTest {
         KeyValue kv = get("key").getKv();
         assertThat(kv.getValue()).isEqualTo(bytes("value"));
         assertThat(kv.getModRevision()).isEqualTo(put.getRevision());
+        assertThat(kv.getTimestamp())
+                .isBetween(
+                        Instant.now().getEpochSecond() - 600, Instant.now().getEpochSecond() + 1);
+        assertThat(
+                        await(
+                                        service.scan(
+                                                ScanRequest.newBuilder()
+                                                        .setPrefix(bytes("key"))
+                                                        .build(),
+                                                CLIENT))
+                                .getKvs(0))
+                .isEqualTo(kv);
         DeleteRequest.Builder delete = DeleteRequest.newBuilder().setKey(bytes("key"));
         delete.getIdBuilder().setRequestId("delete");
 

@@ -39,7 +39,9 @@ final class BrowseEndpointsTest {
         assertThat(read.body()).isEqualTo("1");
         assertThat(read.headers().firstValue("Metastore-Time"))
                 .contains(time + "; revision=" + revision);
-        assertThat(REST.get("/kv/t/a?at=" + before).statusCode()).isEqualTo(404);
+        // Other tests may have written before that second.
+        assertThat(REST.get("/kv/t/a?at=" + before).body())
+                .containsAnyOf("KEY_NOT_FOUND", "before the first write");
         assertThat(
                         data(REST.get("/api/v1/changes?prefix=t/&since=" + time))
                                 .findValuesAsText("time"))
@@ -48,7 +50,7 @@ final class BrowseEndpointsTest {
                 .isEqualTo(time);
         String local = "/api/v1/time?at=" + time.replace("Z", "");
         assertThat(data(REST.get(local)).get("revision").asLong()).isEqualTo(revision);
-        assertThat(data(REST.get(local + "&zone=Asia/Tokyo")).get("revision").asLong()).isOne();
+        assertThat(REST.get(local + "&zone=Asia/Tokyo").body()).contains("before the first write");
         assertThat(REST.get(local + "&zone=Nowhere").body()).contains("must be a time zone");
         assertThat(REST.get(local + "&revision=2").body()).contains("exclude each other");
         assertThat(REST.get("/kv/t/a?at=soon").statusCode()).isEqualTo(400);
@@ -127,7 +129,7 @@ final class BrowseEndpointsTest {
 
         var restored = REST.get("/kv/r/a");
         assertThat(restored.body()).isEqualTo("old");
-        assertThat(restored.headers().firstValue("Metastore-Lease")).isEmpty();
+        assertThat(restored.headers().firstValue("Metastore-Lease")).isPresent();
         assertThat(REST.get("/kv/r/b").body()).isEqualTo("deleted later");
         assertThat(REST.get("/kv/r/c").statusCode()).isEqualTo(404);
     }

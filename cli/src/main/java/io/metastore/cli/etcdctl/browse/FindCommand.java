@@ -71,9 +71,13 @@ public final class FindCommand {
         }
         List<String> words =
                 arguments.words(
-                        count -> count == 1 || (count == 0 && !query.isEmpty()),
+                        count ->
+                                count == 1
+                                        || (count == 2 && !arguments.isGiven("prefix"))
+                                        || (count == 0 && !query.isEmpty()),
                         "find needs the text to search for, or conditions with -l or --where");
-        words.forEach(word -> search.setText(Numbers.bytes(word)));
+        words.stream().limit(1).map(Numbers::bytes).forEach(search::setText);
+        words.stream().skip(1).map(Numbers::bytes).forEach(search::setPrefix);
         this.call = call;
         this.request = search.setRevision(TimeFlags.revision(call, false)).build();
         this.hits = new Hits(call, query.selected());
@@ -82,7 +86,7 @@ public final class FindCommand {
     public static Command command() {
         return Command.of(
                         "find",
-                        "[text]",
+                        "[text] [prefix]",
                         "Lists the keys that contain a text, or whose values meet conditions.",
                         call -> new FindCommand(call).run())
                 .with(
@@ -92,7 +96,8 @@ public final class FindCommand {
                         Flag.text("where", "", "Conditions on fields, with commas."),
                         Flag.text("select", "", "Fields to show beside each key, with commas."),
                         Flag.integer("rev", 0, "Search at this revision."),
-                        TimeFlags.flag(TimeFlags.AT, "Search at this time"))
+                        TimeFlags.flag(TimeFlags.AT, "Search at this time"),
+                        TimeFlags.BEFORE)
                 .explained(DETAILS)
                 .examples(
                         "find nginx --prefix /registry/",

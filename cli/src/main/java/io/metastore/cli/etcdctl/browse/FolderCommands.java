@@ -6,9 +6,7 @@ import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.output.LineAnswer;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -24,7 +22,9 @@ public final class FolderCommands {
                         "[prefix]",
                         "Lists the keys and folders below a prefix.",
                         FolderCommands::list)
-                .with(Flag.bool("long", "Show revision and version of each key.").or('l'))
+                .with(
+                        Flag.PREFIX,
+                        Flag.bool("long", "Show revision and version of each key.").or('l'))
                 .examples("ls /registry/", "ls -l /config/");
     }
 
@@ -34,21 +34,15 @@ public final class FolderCommands {
                         "[prefix]",
                         "Shows the folders below a prefix.",
                         FolderCommands::showTree)
-                .with(Flag.integer("depth", DEPTH, "Number of levels."))
+                .with(Flag.PREFIX, Flag.integer("depth", DEPTH, "Number of levels."))
                 .examples("tree /registry/ --depth 2");
-    }
-
-    private static ByteString prefix(Invocation call) {
-        List<String> words =
-                call.arguments().words(count -> count <= 1, "at most one prefix is allowed");
-        return words.isEmpty() ? ByteString.EMPTY : Numbers.bytes(words.get(0));
     }
 
     private static int list(Invocation call) {
         boolean details = call.arguments().isOn("long");
         Folder.list(
                 call.client(),
-                prefix(call),
+                call.arguments().prefix(),
                 entry -> {
                     KeyValue key = entry.first();
                     String numbers = " ".repeat(20);
@@ -61,7 +55,7 @@ public final class FolderCommands {
     }
 
     private static int showTree(Invocation call) {
-        ByteString prefix = prefix(call);
+        ByteString prefix = call.arguments().prefix();
         if (call.output().isSimple()) {
             call.print(new LineAnswer("", prefix, Map.of()));
         }

@@ -4,13 +4,13 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
-import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.etcdctl.command.Command;
 import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.kv.WatchStream;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Shows all versions of a key since the last compaction, with a watch that starts in the past. */
 public final class HistoryCommand {
-    private static final long PROGRESS_MILLIS = 200;
+
     private static final int SHOWN_BYTES_MAX = 100;
 
     private final Invocation call;
@@ -48,7 +48,9 @@ public final class HistoryCommand {
                         HistoryCommand::run)
                 .with(
                         TimeFlags.flag(TimeFlags.SINCE, "Only the changes from this time on"),
-                        TimeFlags.flag(TimeFlags.AT, "Only the changes up to this time"))
+                        TimeFlags.flag(TimeFlags.AT, "Only the changes up to this time"),
+                        Flag.integer("rev", 0, "Only the changes up to this revision."),
+                        TimeFlags.BEFORE)
                 .examples(
                         "history greeting", "history greeting --since 1h", "get greeting --rev 7");
     }
@@ -56,9 +58,10 @@ public final class HistoryCommand {
     private static int run(Invocation call) {
         List<String> words = call.arguments().words(count -> count == 1, "history needs one key");
         HistoryCommand history = new HistoryCommand(call, Numbers.bytes(words.get(0)));
-        long from = history.revisionOf(TimeFlags.SINCE, 0) + 1;
-        long to = history.revisionOf(TimeFlags.AT, history.read(0).revision());
-        history.list(from, to);
+        long from = history.beforeFirst() + 1;
+        long to = TimeFlags.revision(call, false);
+        long now = history.read(0).revision();
+        history.list(from, to > 0 ? Math.min(to, now) : now);
         return ExitCodes.OK;
     }
 
@@ -87,15 +90,14 @@ public final class HistoryCommand {
         }
     }
 
-    private long revisionOf(String flag, long absent) {
-        if (!call.arguments().isGiven(flag)) {
-            return absent;
+    private long beforeFirst() {
+        if (!call.arguments().isGiven(TimeFlags.SINCE)) {
+            return 0;
         }
-        boolean since = flag.equals(TimeFlags.SINCE);
-        Instant time = TimeFlags.time(call, flag, since);
+        Instant time = TimeFlags.time(call, TimeFlags.SINCE, true);
         var found = TimeFlags.ask(call, time, false);
         // The list begins with the last compaction anyway.
-        return since && found.getCompacted() ? absent : TimeFlags.chosen(call, time, found);
+        return found.getCompacted() ? 0 : TimeFlags.chosen(call, time, found);
     }
 
     private record Read(long revision, Optional<KeyValue> version) {}
@@ -119,36 +121,7 @@ public final class HistoryCommand {
             return 0;
         }
         var watcher = WatchCreateRequest.newBuilder().setKey(key).setStartRevision(from).build();
-        try (WatchStream stream = new WatchStream(call.client(), watcher)) {
-            while (true) {
-                Optional<WatchResponse> next = stream.next(PROGRESS_MILLIS);
-                if (next.isEmpty()) {
-                    // A member ignores this question while a watcher still reads the history.
-                    stream.requestProgress();
-                    continue;
-                }
-                WatchResponse response = next.get();
-                if (response.getCompactRevision() > 0) {
-                    return response.getCompactRevision();
-                }
-                if (response.getCanceled()) {
-                    throw new CommandFailure(
-                            ExitCodes.ERROR,
-                            "the server has canceled the reading of the history: "
-                                    + response.getCancelReason());
-                }
-                show(
-                        response.getEventsList().stream()
-                                .filter(event -> event.getKv().getModRevision() <= to)
-                                .toList());
-                if (WatchStream.completeUpTo(response) >= to) {
-                    return 0;
-                }
-                if (response.getEventsCount() > 0) {
-                    stream.requestProgress();
-                }
-            }
-        }
+        return WatchStream.readPast(call.client(), watcher, to, this::show);
     }
 
     private void show(List<Event> events) {

@@ -8,12 +8,10 @@ import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Adds up the sizes of keys and values in each folder. */
@@ -27,14 +25,12 @@ public final class SizeCommand {
                         "Shows how much the keys and values in each folder take, the largest first."
                                 + " Reads all of them. Earlier versions are not included.",
                         SizeCommand::run)
-                .with(Flag.integer("depth", 1, "Number of levels."))
+                .with(Flag.PREFIX, Flag.integer("depth", 1, "Number of levels."))
                 .examples("du /registry/", "du /registry/ --depth 2 -w json");
     }
 
     private static int run(Invocation call) {
-        List<String> words =
-                call.arguments().words(count -> count <= 1, "at most one prefix is allowed");
-        ByteString prefix = Numbers.bytes(words.isEmpty() ? "" : words.get(0));
+        ByteString prefix = call.arguments().prefix();
         long depth = call.arguments().number("depth");
         if (depth < 0) {
             throw CommandFailure.arguments("--depth cannot be negative");

@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.cluster;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Message;
 import io.metastore.api.admin.ChangedSetting;
 import io.metastore.api.admin.LogLevelResponse;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** What members say about their settings. In JSON, the names are those of the HTTP interface. */
 record SettingsAnswer(List<Report> reports) implements Answer {
@@ -48,6 +50,15 @@ record SettingsAnswer(List<Report> reports) implements Answer {
         fields.put("needRestart", response.getNeedRestartList());
         fields.put("warnings", response.getWarningsList());
         return new Report(lines, fields);
+    }
+
+    static Report report(String endpoint, JsonNode inEffect) {
+        Map<String, String> settings = new TreeMap<>();
+        inEffect.properties()
+                .forEach(setting -> settings.put(setting.getKey(), setting.getValue().asText()));
+        List<String> lines = new ArrayList<>(List.of(endpoint));
+        settings.forEach((name, value) -> lines.add("  " + name + ": " + value));
+        return new Report(lines, new TreeMap<>(Map.of("endpoint", endpoint, "settings", settings)));
     }
 
     static Report report(String endpoint, LogLevelResponse response) {

@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.cluster;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
@@ -16,6 +17,8 @@ import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.log.ControlCharacters;
+import io.metastore.text.Reasons;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -39,7 +42,14 @@ public final class SettingsCommands {
     public static Command settings() {
         return Command.group(
                 "settings",
-                "Changes settings of members without a restart.",
+                "Shows settings of members, and changes them without a restart.",
+                Command.of(
+                                "show",
+                                "",
+                                "Shows the settings in effect that do not have their defaults.",
+                                SettingsCommands::show)
+                        .with(Members.CLUSTER)
+                        .examples("settings show", "settings show --cluster -w json"),
                 Command.of(
                                 "reload",
                                 "",
@@ -61,6 +71,24 @@ public final class SettingsCommands {
                         Members.CLUSTER,
                         Flag.duration("for", "10m", "How long the level lasts, at most 24h."))
                 .examples("log-level --cluster", "log-level debug --for 10m", "log-level info");
+    }
+
+    private static int show(Invocation call) {
+        var unused =
+                call.arguments().words(count -> count == 0, "settings show takes no arguments");
+        return atEach(
+                call,
+                (endpoint, member) -> {
+                    try {
+                        return SettingsAnswer.report(
+                                endpoint,
+                                new ObjectMapper()
+                                        .readTree(call.page(endpoint, "/api/v1/settings"))
+                                        .path("data"));
+                    } catch (IOException e) {
+                        throw new ToolFailure(Reasons.of(e), e);
+                    }
+                });
     }
 
     private static int reload(Invocation call) {

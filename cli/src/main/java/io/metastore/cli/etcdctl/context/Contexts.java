@@ -2,6 +2,7 @@ package io.metastore.cli.etcdctl.context;
 
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -54,19 +55,45 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
         return merged;
     }
 
+    /**
+     * Replaces the name of a context in {@code --from} of a standby command by its flags. Those
+     * that are given take precedence. Unlike a name, an endpoint has a colon.
+     */
+    public static List<String> withSource(List<String> command, Map<String, String> environment) {
+        List<String> rest = new ArrayList<>(command);
+        String name = take("--from", rest);
+        if (command.indexOf("standby") != 0 || name.isEmpty() || name.contains(":")) {
+            return command;
+        }
+        Map<String, String> context = ContextFile.of(environment).read().get(name);
+        rest.add("--from=" + context.get("endpoints"));
+        for (String flag : List.of("user", "cacert", "cert", "key", "insecure-skip-tls-verify")) {
+            String own = "--from-" + flag;
+            if (context.containsKey(flag)
+                    && command.stream().noneMatch(word -> word.split("=", -1)[0].equals(own))) {
+                rest.add(own + "=" + context.get(flag));
+            }
+        }
+        return rest;
+    }
+
     private static String variable(String flag) {
         return "ETCDCTL_" + flag.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
     /** Removes {@code --context} from a command. Returns its value, or an empty text. */
     public static String takeName(List<String> arguments) {
+        return take(FLAG, arguments);
+    }
+
+    private static String take(String flag, List<String> arguments) {
         for (int i = 0; i < arguments.size() && !arguments.get(i).equals("--"); i++) {
-            if (arguments.get(i).equals(FLAG) && i + 1 < arguments.size()) {
+            if (arguments.get(i).equals(flag) && i + 1 < arguments.size()) {
                 arguments.remove(i);
                 return arguments.remove(i);
             }
-            if (arguments.get(i).startsWith(FLAG + "=")) {
-                return arguments.remove(i).substring(FLAG.length() + 1);
+            if (arguments.get(i).startsWith(flag + "=")) {
+                return arguments.remove(i).substring(flag.length() + 1);
             }
         }
         return "";

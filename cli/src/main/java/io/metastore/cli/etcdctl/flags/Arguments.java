@@ -1,5 +1,6 @@
 package io.metastore.cli.etcdctl.flags;
 
+import com.google.protobuf.ByteString;
 import io.metastore.cli.tool.GoBoolean;
 import io.metastore.text.GoDuration;
 import java.time.Duration;
@@ -70,6 +71,11 @@ public final class Arguments {
             set(flag, text.substring(equals + 1));
         } else if (flag.kind() == Flag.Kind.BOOL) {
             set(flag, "true");
+        } else if (flag.equals(Flag.PREFIX)
+                && !words.isEmpty()
+                && (rest.isEmpty() || rest.getFirst().startsWith("-"))) {
+            // As with get, it says that the argument is a prefix.
+            return;
         } else if (rest.isEmpty()) {
             throw new CommandFailure(ExitCodes.ERROR, "flag needs an argument: --" + name);
         } else {
@@ -193,6 +199,26 @@ public final class Arguments {
     /** All words, without flags. */
     public List<String> words() {
         return List.copyOf(words);
+    }
+
+    /** The only word, or the value of {@link Flag#PREFIX}. Empty without both. */
+    public ByteString prefix() {
+        String flag = Flag.PREFIX.name();
+        var given =
+                words(count -> count <= (isGiven(flag) ? 0 : 1), "at most one prefix is allowed");
+        return Numbers.bytes(given.isEmpty() ? text(flag) : given.get(0));
+    }
+
+    /**
+     * The same for a command that must not take all keys by accident.
+     *
+     * @throws CommandFailure with this message if there is none
+     */
+    public ByteString prefix(String message) {
+        if (words.isEmpty() && !isGiven(Flag.PREFIX.name())) {
+            throw CommandFailure.arguments(message);
+        }
+        return prefix();
     }
 
     /** The words before {@code --}, or all words if there is none. */

@@ -12,6 +12,8 @@ import io.metastore.text.GoDuration;
  * @param help what it does, in one sentence
  */
 public record Flag(String name, char letter, Kind kind, String defaultValue, String help) {
+    /** For commands whose argument is a prefix; see {@link Arguments#prefix}. */
+    public static final Flag PREFIX = text("prefix", "", "The prefix, in place of the argument.");
 
     /** The types of values. The names are shown in the help. */
     public enum Kind {

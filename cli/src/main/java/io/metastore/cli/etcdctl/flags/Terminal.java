@@ -69,6 +69,20 @@ public record Terminal(
         err.flush();
     }
 
+    /** Like {@link #note}, and red for people. */
+    public void alert(String line) {
+        boolean red =
+                interaction.answers()
+                        && environment.getOrDefault("NO_COLOR", "").isEmpty()
+                        && !"dumb".equals(environment.get("TERM"));
+        byte[] text =
+                (red ? "\u001b[1;31m%s\u001b[0m\n" : "%s\n")
+                        .formatted(ControlCharacters.escapedInLines(line))
+                        .getBytes(StandardCharsets.UTF_8);
+        err.write(text, 0, text.length);
+        err.flush();
+    }
+
     /** Shows people that input is expected. */
     public void prompt(String text) {
         if (interaction.answers()) {

@@ -24,6 +24,7 @@ public final class GetCommand {
     public static Command command() {
         List<Flag> flags = new ArrayList<>(GetRequest.FLAGS);
         flags.add(TimeFlags.flag(TimeFlags.AT, "Read the keys as they were at this time"));
+        flags.add(TimeFlags.BEFORE);
         flags.add(Flag.bool("print-value-only", "Print values without their keys."));
         flags.add(Flag.bool("stream", "Receive the keys as a stream, for large results."));
         flags.add(Flag.bool("text", "Print text instead of base64 in JSON."));

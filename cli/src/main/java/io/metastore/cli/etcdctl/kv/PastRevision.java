@@ -58,7 +58,7 @@ final class PastRevision {
         throw new CommandFailure(
                 ExitCodes.ERROR,
                 "no member in --endpoints knows the revision of %s. Use --rev."
-                        .formatted(text.contains(":") ? text : text + " ago"));
+                        .formatted(text.matches("\\d[\\d.dhms]*") ? text + " ago" : text));
     }
 
     private static RevisionAtResponse ask(Invocation call, Instant time) {

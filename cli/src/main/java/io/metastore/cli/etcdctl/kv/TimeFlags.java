@@ -8,16 +8,17 @@ import io.metastore.api.admin.RevisionAtRequest;
 import io.metastore.api.admin.RevisionAtResponse;
 import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.flags.Arguments;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.text.Times;
-import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Turns the times in flags into revisions, and revisions into times. */
 public final class TimeFlags {
@@ -25,6 +26,10 @@ public final class TimeFlags {
     public static final String SINCE = "since";
     public static final String NO_TIMES =
             "this server has no times of revisions: it is etcd or an earlier MetaStore";
+
+    public static final Flag BEFORE =
+            Flag.text(
+                    "before", "", "Just before this time or revision, such as that of a deletion.");
 
     private static final int REVISIONS_MAX = 1_000;
 
@@ -35,24 +40,48 @@ public final class TimeFlags {
         return Flag.text(name, "", help + ", such as " + Times.EXAMPLES + ". Needs MetaStore.");
     }
 
-    /** The revision in {@code --rev}, or that of the time in {@code --at}; 0 without both. */
+    /** The revision of the point that the flags name; 0 without one. */
     public static long revision(Invocation call, boolean serializable) {
         List<Long> revisions = revisions(call, serializable);
         return revisions.isEmpty() ? 0 : revisions.get(revisions.size() - 1);
     }
 
-    /** All revisions in {@code --rev}, or those of all times in {@code --at}. */
+    /** The revisions of all points that the flags name. */
     public static List<Long> revisions(Invocation call, boolean serializable) {
-        if (!call.arguments().isGiven(AT)) {
-            return call.arguments().numbers("rev");
-        }
-        if (call.arguments().isGiven("rev")) {
-            throw CommandFailure.arguments("--at and --rev exclude each other");
-        }
-        return call.arguments().texts(AT).stream()
-                .map(text -> parse(AT, text))
-                .map(time -> chosen(call, time, ask(call, time, serializable)))
+        return points(call).stream()
+                .map(
+                        point ->
+                                point.second() == null
+                                        ? point.revision()
+                                        : stateAt(
+                                                call,
+                                                point.second(),
+                                                ask(call, point.second(), serializable)))
                 .toList();
+    }
+
+    /** The values of {@code --rev}, {@code --at} or {@code --before}. */
+    public static List<Point> points(Invocation call) {
+        Arguments given = call.arguments();
+        List<String> flags = Stream.of(AT, BEFORE.name(), "rev").filter(given::isGiven).toList();
+        if (flags.size() > 1) {
+            throw CommandFailure.arguments(
+                    "--%s and --%s exclude each other".formatted(flags.get(0), flags.get(1)));
+        }
+        return Stream.of(
+                        given.texts(AT).stream().map(Point::at),
+                        given.texts(BEFORE.name()).stream().map(Point::before),
+                        given.numbers("rev").stream().map(Point::of))
+                .flatMap(points -> points)
+                .toList();
+    }
+
+    /** Like {@link #chosen}, but refuses a time before the first write, which is mostly a typo. */
+    public static long stateAt(Invocation call, Instant time, RevisionAtResponse response) {
+        if (!response.getObstacle().isEmpty()) {
+            throw new CommandFailure(ExitCodes.ERROR, unknown(time, response));
+        }
+        return chosen(call, time, response);
     }
 
     /**
@@ -62,15 +91,7 @@ public final class TimeFlags {
      *     that time
      */
     public static Instant time(Invocation call, String flag, boolean earlier) {
-        return parse(flag, call.arguments().text(flag)).minusSeconds(earlier ? 1 : 0);
-    }
-
-    private static Instant parse(String flag, String text) {
-        try {
-            return Times.parse(text, Clock.system(ZoneId.systemDefault()));
-        } catch (IllegalArgumentException wrong) {
-            throw new CommandFailure(ExitCodes.ERROR, "--" + flag + ": " + wrong.getMessage());
-        }
+        return Point.parse(flag, call.arguments().text(flag)).minusSeconds(earlier ? 1 : 0);
     }
 
     /** Asks for the revision at the end of a second. */

@@ -8,14 +8,20 @@ import io.metastore.api.etcdserverpb.WatchGrpc;
 import io.metastore.api.etcdserverpb.WatchProgressRequest;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.api.mvccpb.Event;
 import io.metastore.cli.etcdctl.command.Client;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
+import io.metastore.cli.etcdctl.flags.ExitCodes;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** A watch stream with one watcher. One thread reads it. */
 public final class WatchStream implements AutoCloseable {
+    private static final long PROGRESS_MILLIS = 200;
 
     /** Responses, and the failure at the end. */
     private final BlockingQueue<Object> received = new LinkedBlockingQueue<>();
@@ -40,6 +46,45 @@ public final class WatchStream implements AutoCloseable {
         return response.getCreated() || response.getCanceled()
                 ? 0
                 : response.getHeader().getRevision();
+    }
+
+    /**
+     * Passes on the events of a watcher that starts in the past, up to a revision.
+     *
+     * @return 0, or the compact revision if the next events have been compacted
+     */
+    public static long readPast(
+            Client client, WatchCreateRequest watcher, long to, Consumer<List<Event>> events) {
+        try (WatchStream stream = new WatchStream(client, watcher)) {
+            while (true) {
+                Optional<WatchResponse> next = stream.next(PROGRESS_MILLIS);
+                if (next.isEmpty()) {
+                    // A member ignores this question while a watcher still reads the history.
+                    stream.requestProgress();
+                    continue;
+                }
+                WatchResponse response = next.get();
+                if (response.getCompactRevision() > 0) {
+                    return response.getCompactRevision();
+                }
+                if (response.getCanceled()) {
+                    throw new CommandFailure(
+                            ExitCodes.ERROR,
+                            "the server has canceled the reading of the history: "
+                                    + response.getCancelReason());
+                }
+                events.accept(
+                        response.getEventsList().stream()
+                                .filter(event -> event.getKv().getModRevision() <= to)
+                                .toList());
+                if (completeUpTo(response) >= to) {
+                    return 0;
+                }
+                if (response.getEventsCount() > 0) {
+                    stream.requestProgress();
+                }
+            }
+        }
     }
 
     private static StatusRuntimeException ended() {

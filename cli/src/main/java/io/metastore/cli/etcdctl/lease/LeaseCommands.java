@@ -13,6 +13,7 @@ import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.flags.Numbers;
+import java.util.List;
 
 /** Grants, lists, renews and revokes leases. */
 public final class LeaseCommands {
@@ -24,7 +25,7 @@ public final class LeaseCommands {
                 "Grants, lists, renews and revokes leases.",
                 Command.of("grant", "<ttl>", "Creates a lease.", LeaseCommands::grant)
                         .examples("lease grant 60"),
-                Command.of("revoke", "<leaseID>", "Ends a lease.", LeaseCommands::revoke)
+                Command.of("revoke", "<leaseID>...", "Ends leases.", LeaseCommands::revoke)
                         .examples("lease revoke 694d8257011f1e0b"),
                 Command.of(
                                 "timetolive",
@@ -58,14 +59,38 @@ public final class LeaseCommands {
         }
     }
 
+    /** A lease that fails does not keep the others from their turn. */
     private static int revoke(Invocation call) {
-        long id = Numbers.lease(word(call, "lease revoke command needs 1 argument"));
+        List<Long> ids =
+                call
+                        .arguments()
+                        .words(
+                                count -> count == 1 || (count > 1 && !call.isEtcdctl()),
+                                "lease revoke command needs 1 argument")
+                        .stream()
+                        .map(Numbers::lease)
+                        .toList();
+        int code = ExitCodes.OK;
+        for (long id : ids) {
+            try {
+                revoke(call, id);
+            } catch (CommandFailure e) {
+                if (ids.size() == 1) {
+                    throw e;
+                }
+                call.terminal().note("Error: %016x: %s".formatted(id, e.getMessage()));
+                code = e.exitCode();
+            }
+        }
+        return code;
+    }
+
+    private static void revoke(Invocation call, long id) {
         var request = LeaseRevokeRequest.newBuilder().setID(id).build();
         try {
             LeaseRevokeResponse response =
                     call.client().stub(LeaseGrpc::newBlockingStub).leaseRevoke(request);
             call.print(new LeaseAnswers.Revoked(response, id));
-            return ExitCodes.OK;
         } catch (StatusRuntimeException e) {
             throw failed("failed to revoke lease", e);
         }

@@ -8,11 +8,9 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/**
- * A terminal that shows one view in place of the last. It changes no mode of the terminal, so
- * nothing needs to be restored after Ctrl-C, and the last view stays.
- */
+/** A terminal that shows one view in place of the last. The last view stays. */
 record Screen(int rows, int columns) {
     private static final Screen USUAL = new Screen(24, 80);
     private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3}) ([1-9]\\d{0,3})");
@@ -26,18 +24,22 @@ record Screen(int rows, int columns) {
 
     /** Java cannot tell the size of a terminal. */
     static Screen ofTerminal() {
+        Matcher size = SIZE.matcher(stty("size"));
+        return size.matches()
+                ? new Screen(Integer.parseInt(size.group(1)), Integer.parseInt(size.group(2)))
+                : USUAL;
+    }
+
+    /** What that program prints; empty if it fails. */
+    static String stty(String... arguments) {
         var stty =
-                new ProcessBuilder("stty", "size")
+                new ProcessBuilder(Stream.concat(Stream.of("stty"), Stream.of(arguments)).toList())
                         .redirectInput(ProcessBuilder.Redirect.INHERIT)
                         .redirectError(ProcessBuilder.Redirect.DISCARD);
         try (var output = stty.start().getInputStream()) {
-            String text = new String(output.readAllBytes(), StandardCharsets.UTF_8);
-            Matcher size = SIZE.matcher(text.strip());
-            return size.matches()
-                    ? new Screen(Integer.parseInt(size.group(1)), Integer.parseInt(size.group(2)))
-                    : USUAL;
+            return new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
         } catch (IOException noSuchProgram) {
-            return USUAL;
+            return "";
         }
     }
 

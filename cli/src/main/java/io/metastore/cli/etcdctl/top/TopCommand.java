@@ -15,7 +15,6 @@ import io.metastore.cli.etcdctl.flags.Arguments;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.text.ByteSize;
 import java.time.Duration;
 import java.util.List;
@@ -49,13 +48,13 @@ public final class TopCommand {
 
     private static final String DETAILS =
             """
-            All members count for an interval, and only while somebody asks. The view is renewed until Ctrl-C.
+            All members count for an interval, and only while somebody asks. The view is renewed until q or Ctrl-C.
             For a member, LATENCY and SYNC are upper bounds for 99% of its requests and disk syncs. PAUSED is the
             time in which its process did not run. SLOW marks a member that is the cause, not those that wait for it.
             First come the rows with the largest share of all requests, bytes or watch events. A key with * is
             a list, a deletion or a watch of a range. Keys of Kubernetes are grouped by resource.
             With a prefix or a key, it shows who uses those keys. With --client, it shows what that client does.
-            With authentication, it needs the role root.""";
+            With authentication, it needs the role root or metastore-observer.""";
 
     private TopCommand() {}
 
@@ -67,6 +66,7 @@ public final class TopCommand {
                         TopCommand::run)
                 .explained(DETAILS)
                 .with(
+                        Flag.PREFIX,
                         Flag.bool("once", "Measure one interval and end."),
                         Flag.duration("interval", "3s", "How long to count, at most 1m."),
                         Flag.text("client", "", "Count only this user, address or address:port."),
@@ -86,8 +86,7 @@ public final class TopCommand {
 
     private static int run(Invocation call) {
         Arguments given = call.arguments();
-        List<String> words = given.words(count -> count <= 1, "at most one prefix is allowed");
-        ByteString prefix = Numbers.bytes(words.isEmpty() ? "" : words.get(0));
+        ByteString prefix = given.prefix();
         call.output().requireOneOf("simple", "table", "json", "protobuf");
         long limit = given.number("limit");
         if (limit < 1 || limit > ROWS_MAX) {
@@ -101,7 +100,11 @@ public final class TopCommand {
         if (given.isOn("once")) {
             call.print(measure(call, request));
         } else {
-            follow(call, request);
+            boolean keys =
+                    call.terminal().interaction().answers() && call.terminal().out() == System.out;
+            try (var quit = new QuitKey(keys)) {
+                follow(call, request, quit);
+            }
         }
         return ExitCodes.OK;
     }
@@ -122,13 +125,13 @@ public final class TopCommand {
     }
 
     /** Ends when nobody reads the output. Once it has shown something, it outlasts restarts. */
-    private static void follow(Invocation call, TopRequest request) {
+    private static void follow(Invocation call, TopRequest request, QuitKey quit) {
         boolean live = call.terminal().interaction().reads() && call.output().isSimple();
         if (live) {
             call.terminal().note("Counting for " + call.arguments().text("interval") + "...");
         }
         boolean shown = false;
-        while (!call.terminal().out().checkError()) {
+        while (!call.terminal().out().checkError() && !quit.isPressed()) {
             try {
                 TopAnswer answer = measure(call, request);
                 if (live) {
@@ -138,6 +141,9 @@ public final class TopCommand {
                 }
                 shown = true;
             } catch (StatusRuntimeException e) {
+                if (quit.isPressed()) {
+                    return;
+                }
                 if (!shown || !PASSING.contains(e.getStatus().getCode())) {
                     throw e;
                 }

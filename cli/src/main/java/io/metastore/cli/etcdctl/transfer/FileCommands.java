@@ -7,13 +7,11 @@ import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.etcdctl.output.GoJson;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** Writes keys as lines of JSON and reads them again. */
@@ -27,12 +25,19 @@ public final class FileCommands {
                         "Prints all keys with a prefix as lines of JSON, at one revision.",
                         FileCommands::write)
                 .with(
+                        Flag.PREFIX,
                         Flag.integer("rev", 0, "Export this revision instead of the current one."),
-                        TimeFlags.flag(TimeFlags.AT, "Export the keys as they were at this time"))
+                        TimeFlags.flag(TimeFlags.AT, "Export the keys as they were at this time"),
+                        TimeFlags.BEFORE,
+                        Flag.text(
+                                "backup",
+                                "",
+                                "Read this continuous backup instead; see backup export."),
+                        Flag.text("key-file", "", "The key of that backup."))
                 .examples(
                         "export /config/ > config.json",
                         "export /config/ --at 1h > old.json",
-                        "export --backup s3://backups/prod --to-time 09:41 /config/");
+                        "export --backup s3://backups/prod --before 09:41 /config/");
     }
 
     public static Command importKeys() {
@@ -51,9 +56,10 @@ public final class FileCommands {
     }
 
     private static int write(Invocation call) {
-        List<String> words =
-                call.arguments().words(count -> count <= 1, "at most one prefix is allowed");
-        KeyRange range = KeyRange.prefix(Numbers.bytes(words.isEmpty() ? "" : words.get(0)));
+        if (call.arguments().isGiven("backup") || call.arguments().isGiven("key-file")) {
+            throw CommandFailure.arguments("a backup is read by: metastore backup export LOCATION");
+        }
+        KeyRange range = KeyRange.prefix(call.arguments().prefix());
         long revision = TimeFlags.revision(call, false);
         KeyPages keys = new KeyPages(call.client(), range, revision, false);
         long count = 0;

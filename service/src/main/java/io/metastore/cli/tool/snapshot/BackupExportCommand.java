@@ -6,26 +6,32 @@ import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ProgressOption;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.WorkDirectory;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code export} with {@code --backup}, which needs a storage engine and no cluster. */
+/** {@code backup export}, or {@code export} with {@code --backup}. It needs no cluster. */
 @Command(
         name = "export",
         description = "Prints the keys with a prefix from a continuous backup, as lines of JSON.%n",
         footer = {
             "",
-            "Bring back deleted keys, and leave the others as they are:",
-            "  metastore export --backup s3://backups/prod --to-time 09:41 /config/ | metastore import"
+            "The keys as they were just before a time:",
+            "  metastore backup export s3://backups/prod /config/ --before 09:41:07",
+            "To bring them back, see metastore undo --help."
         })
 public final class BackupExportCommand implements Callable<Integer> {
     private final ToolContext context;
@@ -38,12 +44,21 @@ public final class BackupExportCommand implements Callable<Integer> {
     @Option(
             names = "--backup",
             paramLabel = "<location>",
-            required = true,
-            description = LocationOptions.DESCRIPTION)
+            description = "The location, in place of the first argument.")
     private String location = "";
 
-    @Parameters(paramLabel = "PREFIX", arity = "0..1", description = "All keys if there is none.")
-    private String prefix = "";
+    @Option(
+            names = "--prefix",
+            paramLabel = "<prefix>",
+            description = "The prefix, in place of the argument.")
+    private @Nullable String prefix;
+
+    @Parameters(
+            paramLabel = "LOCATION [PREFIX]",
+            arity = "0..2",
+            hideParamSyntax = true,
+            description = LocationOptions.DESCRIPTION + " Without a prefix, all keys are printed.")
+    private List<String> words = List.of();
 
     private long count;
 
@@ -53,13 +68,22 @@ public final class BackupExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        var rest = new ArrayDeque<>(words);
+        location = location.isEmpty() ? Objects.requireNonNullElse(rest.poll(), "") : location;
+        prefix = prefix == null ? rest.poll() : prefix;
+        if (location.isEmpty() || !rest.isEmpty()) {
+            throw new ToolUsageException("expected a location, and at most one prefix");
+        }
         long revision =
                 options.use(
                         location, (shelf, key) -> export(Catalog.read(Location.open(shelf, key))));
         if (context.console().out().checkError()) {
             throw new ToolFailure("cannot write to standard output");
         }
-        context.console().err().printf("%d keys of revision %d%n", count, revision).flush();
+        context.console()
+                .err()
+                .printf("%d key%s of revision %d%n", count, count == 1 ? "" : "s", revision)
+                .flush();
         return ExitCode.OK;
     }
 
@@ -69,7 +93,7 @@ public final class BackupExportCommand implements Callable<Integer> {
                 var shown = new ReplayProgress(progress, context)) {
             new Replay(catalog, found, room.path(), shown.watchers())
                     .visit(
-                            Numbers.bytes(prefix),
+                            Numbers.bytes(Objects.requireNonNullElse(prefix, "")),
                             key -> {
                                 shown.clear();
                                 context.console().out().print(FileCommands.line(key));

@@ -5,9 +5,12 @@ import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.transfer.PartialFile;
 import io.metastore.cli.tool.transfer.SnapshotTarget;
+import io.metastore.continuous.BackupKey;
+import io.metastore.continuous.EncryptedSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** A snapshot in a file. */
 record FilePlace(Path file) implements SnapshotPlace {
@@ -22,7 +25,8 @@ record FilePlace(Path file) implements SnapshotPlace {
     }
 
     @Override
-    public BackupReader open(Path room, Progress progress) {
+    public BackupReader open(Path room, @Nullable BackupKey key, Progress progress)
+            throws IOException {
         if (MistakenFile.isLocation(file)) {
             throw new ToolFailure(
                     "%s is a continuous backup, not a snapshot; %s"
@@ -32,7 +36,8 @@ record FilePlace(Path file) implements SnapshotPlace {
             throw new ToolFailure("there is no snapshot file " + file);
         }
         MistakenFile.refuseAsSnapshot(file, file.toString());
-        return BackupReader.open(file, progress::at);
+        return BackupReader.open(
+                EncryptedSnapshot.plain(file, key, room, progress::at), progress::at);
     }
 
     @Override

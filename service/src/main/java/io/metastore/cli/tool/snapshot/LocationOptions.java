@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Options for the location of a continuous backup. */
+/** Options for the place of a backup, and for its key. */
 public final class LocationOptions {
     static final String DESCRIPTION = "A directory or s3://bucket/prefix.";
 
@@ -36,7 +36,7 @@ public final class LocationOptions {
             names = "--key-file",
             paramLabel = "<file>",
             description =
-                    "The key that encrypts the continuous backup: 32 random bytes in base64 or"
+                    "The key that encrypts the backup: 32 random bytes in base64 or"
                             + " hexadecimal.")
     private @Nullable Path keyFile;
 

@@ -3,6 +3,8 @@ package io.metastore.cli.tool.snapshot;
 import io.metastore.backup.BackupReader;
 import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.transfer.SnapshotTarget;
+import io.metastore.continuous.BackupKey;
+import io.metastore.continuous.EncryptedSnapshot;
 import io.metastore.disk.PrivateFiles;
 import io.metastore.s3.ObjectLocation;
 import io.metastore.s3.ObjectStore;
@@ -41,7 +43,8 @@ final class ObjectPlace implements SnapshotPlace {
     }
 
     @Override
-    public BackupReader open(Path room, Progress progress) throws IOException {
+    public BackupReader open(Path room, @Nullable BackupKey key, Progress progress)
+            throws IOException {
         Path file = PrivateFiles.createDirectory(room).resolve("fetched.db");
         fetched = file;
         try (FileChannel target = PrivateFiles.create(file)) {
@@ -51,7 +54,8 @@ final class ObjectPlace implements SnapshotPlace {
                     (done, total) -> progress.at("downloading the snapshot:", done, total));
         }
         MistakenFile.refuseAsSnapshot(file, location.toString());
-        return BackupReader.open(file, progress::at);
+        return BackupReader.open(
+                EncryptedSnapshot.plain(file, key, room, progress::at), progress::at);
     }
 
     @Override

@@ -1,6 +1,9 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.metastore.cli.etcdctl.flags.CommandFailure;
+import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.tool.Console;
+import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.PointSearch;
@@ -14,6 +17,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -23,18 +28,27 @@ final class PointOptions {
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
 
     @Option(
-            names = "--to-time",
-            paramLabel = "<time>",
+            names = "--before",
+            paramLabel = "<time|n>",
             description =
-                    "The state of a continuous backup at this time, such as "
+                    "The state of a continuous backup just before this revision or time, such as "
                             + Times.EXAMPLES
                             + " (default: the newest).")
-    private @Nullable String time;
+    private @Nullable String before;
 
     @Option(
-            names = "--to-revision",
-            paramLabel = "<n>",
-            description = "The state of a continuous backup at this revision.")
+            names = "--at",
+            paramLabel = "<time>",
+            description = "The state at the end of this second.")
+    private @Nullable String at;
+
+    @Option(names = "--rev", paramLabel = "<n>", description = "The state at this revision.")
+    private @Nullable Long rev;
+
+    @Option(names = "--to-time", paramLabel = "<time>", description = "Like --before, for a time.")
+    private @Nullable String time;
+
+    @Option(names = "--to-revision", paramLabel = "<n>", description = "The same as --rev.")
     private @Nullable Long revision;
 
     @Option(
@@ -44,6 +58,12 @@ final class PointOptions {
     private long timeline;
 
     private final List<String> warnings = new ArrayList<>();
+    private @Nullable Point given;
+
+    /** For a command that has read the flags itself. */
+    void use(Point point) {
+        given = point;
+    }
 
     /** Says what the point lacks. */
     void warn(String lack, Console console) {
@@ -56,25 +76,41 @@ final class PointOptions {
     }
 
     boolean areGiven() {
-        return time != null || revision != null || timeline != 0;
+        return count() > 0 || timeline != 0;
+    }
+
+    private long count() {
+        return Stream.of(time, revision, before, at, rev).filter(Objects::nonNull).count();
     }
 
     /** Whether the options mean the same point whenever they are used. */
     boolean areFixed() {
-        return revision != null || (time != null && time.contains(":"));
+        return revision != null
+                || rev != null
+                || Stream.of(time, before, at)
+                        .anyMatch(text -> text != null && text.matches(".*:.*|\\d+"));
     }
 
     /** Finds the point, and tells the user which one it is. */
     RestorePoint find(Catalog catalog, Console console) throws IOException {
-        if (time != null && revision != null) {
-            throw new ToolUsageException("use either --to-time or --to-revision");
+        if (count() > 1) {
+            throw new ToolUsageException(
+                    time != null && revision != null
+                            ? "use either --to-time or --to-revision"
+                            : "use only one of --before, --at and --rev");
         }
         Instant instant = instant();
         var search = new PointSearch(catalog, timeline);
-        if (revision != null) {
-            return search.at(revision);
+        Point named = named();
+        if (named != null && named.second() == null) {
+            return search.at(named.revision());
         }
         RestorePoint point = instant == null ? search.newest() : search.at(instant);
+        if (instant != null
+                && point.revision() == 1
+                && point.chapter().getPosition().getRevision() > 1) {
+            throw new ToolFailure("that time is before the first write; see backup list");
+        }
         Instant shown =
                 instant == null
                         ? RestorePoint.secondOf(point.chapter().getLastMark().getTimeMillis())
@@ -109,7 +145,27 @@ final class PointOptions {
                                 : "--to-time " + instant);
     }
 
+    private @Nullable Point named() {
+        Long number = rev == null ? revision : rev;
+        try {
+            if (before != null) {
+                return Point.before(before);
+            }
+            if (at != null) {
+                return Point.at(at);
+            }
+            return number == null ? given : Point.of(number);
+        } catch (CommandFailure wrong) {
+            throw new ToolUsageException(String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    /** The end of a second is the start of the next. */
     private @Nullable Instant instant() {
+        Point named = named();
+        if (named != null) {
+            return named.second() == null ? null : named.second().plusSeconds(1);
+        }
         try {
             return time == null ? null : Times.parse(time, Clock.system(ZoneId.systemDefault()));
         } catch (IllegalArgumentException wrong) {

@@ -59,8 +59,8 @@ import picocli.CommandLine.Spec;
             "  metastore snapshot restore backup.db --data-dir new",
             "From the data directory of a stopped etcd member:",
             "  metastore snapshot restore /var/lib/etcd --data-dir /var/lib/metastore",
-            "From a continuous backup, as it was at a time:",
-            "  metastore snapshot restore s3://backups/prod --to-time 09:41:07 --data-dir new",
+            "From a continuous backup, as it was just before a time:",
+            "  metastore backup restore s3://backups/prod --before 09:41:07 --data-dir new",
             "The second of three members:",
             "  metastore snapshot restore backup.db --data-dir new --name m2 \\",
             "    --initial-cluster m1=http://h1:2380,m2=http://h2:2380,m3=http://h3:2380",
@@ -175,7 +175,9 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
         RestoredState restored;
         try {
             restored =
-                    point.areGiven() || location.hasKey() || MistakenFile.isLocation(Path.of(place))
+                    point.areGiven()
+                                    || (location.hasKey() && Files.isDirectory(Path.of(place)))
+                                    || MistakenFile.isLocation(Path.of(place))
                             ? fromLocation(created, target)
                             : fromSnapshot(created, target, options);
         } catch (ToolFailure | ToolUsageException e) {
@@ -250,7 +252,7 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
 
     private StateSource open(SnapshotPlace snapshot, Path room, Progress shown) throws IOException {
         if (!(snapshot instanceof FilePlace named) || !Files.isDirectory(named.file())) {
-            return snapshot.open(room, shown);
+            return snapshot.open(room, location.key(), shown);
         }
         etcd = EtcdDirectory.open(EtcdFiles.find(named.file(), sourceWalDirectory), shown::at);
         return etcd;

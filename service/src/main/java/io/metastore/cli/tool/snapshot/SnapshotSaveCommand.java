@@ -14,6 +14,8 @@ import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.Connection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.transfer.ReceivedSnapshot;
+import io.metastore.cli.tool.transfer.SnapshotTarget;
+import io.metastore.continuous.BackupKey;
 import io.metastore.s3.ObjectStoreException;
 import io.metastore.text.Reasons;
 import java.io.IOException;
@@ -51,7 +53,7 @@ public final class SnapshotSaveCommand implements Callable<Integer> {
     @Mixin private ConnectionOptions connection = new ConnectionOptions();
     @Mixin private OutputOptions output = new OutputOptions();
     @Mixin private ProgressOption progress = new ProgressOption();
-    @Mixin private S3Options s3 = new S3Options();
+    @Mixin private LocationOptions location = new LocationOptions();
 
     @Parameters(paramLabel = "FILE", description = "Destination: a file or s3://bucket/key.")
     private String place = "";
@@ -66,7 +68,7 @@ public final class SnapshotSaveCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Endpoint endpoint = connection.single("a snapshot is of");
-        try (SnapshotPlace target = SnapshotPlace.of(place, s3);
+        try (SnapshotPlace target = SnapshotPlace.of(place, location.s3);
                 Connection member = connection.connect(endpoint)) {
             if (target.isTaken(force)) {
                 throw new ToolFailure(
@@ -83,6 +85,7 @@ public final class SnapshotSaveCommand implements Callable<Integer> {
     }
 
     private int save(Connection member, SnapshotPlace target) throws IOException {
+        BackupKey key = location.key();
         Iterator<SnapshotResponse> parts =
                 MaintenanceGrpc.newBlockingStub(member.channel())
                         .snapshot(SnapshotRequest.getDefaultInstance());
@@ -90,7 +93,10 @@ public final class SnapshotSaveCommand implements Callable<Integer> {
         // The first part contains the total size.
         SnapshotResponse part = next(parts, member);
         long totalBytes = part.getBlob().size() + part.getRemainingBytes();
-        try (var writer = target.write(totalBytes);
+        try (SnapshotTarget writer =
+                        key == null
+                                ? target.write(totalBytes)
+                                : new EncryptingTarget(target.write(totalBytes), key);
                 var shown = progress.begin(context, "")) {
             while (!part.getBlob().isEmpty()) {
                 writer.write(part.getBlob().asReadOnlyByteBuffer());

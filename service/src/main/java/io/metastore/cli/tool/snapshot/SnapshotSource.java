@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.s3.ObjectStoreException;
 import io.metastore.text.Reasons;
@@ -43,7 +44,7 @@ final class SnapshotSource {
 
     /** Our own exceptions explain the problem. All others are bugs. */
     static RuntimeException explained(UnaryOperator<String> named, RuntimeException failure) {
-        if (failure instanceof ToolFailure) {
+        if (failure instanceof ToolFailure || failure instanceof CommandFailure) {
             return failure;
         }
         boolean telling =

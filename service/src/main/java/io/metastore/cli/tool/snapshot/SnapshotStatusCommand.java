@@ -38,7 +38,7 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
     @Mixin private OutputOptions output = new OutputOptions();
 
     @Mixin private ProgressOption progress = new ProgressOption();
-    @Mixin private S3Options s3 = new S3Options();
+    @Mixin private LocationOptions location = new LocationOptions();
 
     @Parameters(paramLabel = "FILE", description = "The snapshot: a file or s3://bucket/key.")
     private String place = "";
@@ -48,7 +48,7 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
             paramLabel = "<dir>",
             defaultValue = "${sys:java.io.tmpdir}",
             description =
-                    "Directory for the temporary copy of a snapshot from S3 (${DEFAULT-VALUE}).")
+                    "Directory for the temporary copy of a snapshot that is in S3 or encrypted (${DEFAULT-VALUE}).")
     private Path temporary = Path.of("");
 
     public SnapshotStatusCommand(ToolContext context) {
@@ -59,7 +59,9 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
     public Integer call() {
         BackupStatus status =
                 SnapshotSource.read(
-                        SnapshotPlace.of(place, s3), "cannot write to " + temporary, this::status);
+                        SnapshotPlace.of(place, location.s3),
+                        "cannot write to " + temporary,
+                        this::status);
         context.console().print(text(status));
         return ExitCode.OK;
     }
@@ -68,7 +70,7 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
         Path room = Files.createTempDirectory(temporary, "metastore-snapshot");
         try (var interrupted = new ExitHook(() -> DirectoryTree.delete(room));
                 var shown = progress.begin(context, "");
-                BackupReader reader = snapshot.open(room, shown)) {
+                BackupReader reader = snapshot.open(room, location.key(), shown)) {
             // A database copied from a data directory has no checksum, which is not an error.
             if (reader.hasHash()) {
                 reader.verifyHash();

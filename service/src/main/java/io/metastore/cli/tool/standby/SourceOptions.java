@@ -14,7 +14,8 @@ final class SourceOptions {
             split = ",",
             paramLabel = "<url>",
             required = true,
-            description = "Client URLs of the source, MetaStore or etcd, separated by commas.")
+            description =
+                    "Client URLs of the source, MetaStore or etcd, separated by commas; or a context.")
     private List<Endpoint> endpoints = List.of();
 
     @Option(

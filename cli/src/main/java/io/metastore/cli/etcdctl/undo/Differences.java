@@ -1,11 +1,10 @@
-package io.metastore.cli.etcdctl.browse;
+package io.metastore.cli.etcdctl.undo;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.cli.etcdctl.command.Client;
-import io.metastore.cli.etcdctl.kv.KeyPages;
-import io.metastore.cli.etcdctl.kv.KeyRange;
+import io.metastore.cli.etcdctl.output.LineAnswer;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 
@@ -22,34 +21,37 @@ final class Differences implements Iterator<Differences.Difference> {
             return before.or(() -> after).orElseThrow().getKey();
         }
 
+        /** Its line in a list of what has happened, or else of what takes that back. */
+        LineAnswer line(boolean backwards) {
+            boolean added = backwards ? after.isEmpty() : before.isEmpty();
+            boolean changed = before.isPresent() && after.isPresent();
+            String type = added ? "added" : "deleted";
+            String sign = added ? "+ " : "- ";
+            return new LineAnswer(
+                    changed ? "~ " : sign,
+                    key(),
+                    Map.of("key", key(), "type", changed ? "changed" : type));
+        }
+
         private boolean isOne() {
             return !before.map(KeyValue::getValue).equals(after.map(KeyValue::getValue));
         }
     }
 
-    private final KeyPages before;
-    private final KeyPages after;
+    private final Iterator<KeyValue> before;
+    private final Iterator<KeyValue> after;
     private Optional<KeyValue> left;
     private Optional<KeyValue> right;
     private Optional<Difference> next = Optional.empty();
 
-    /**
-     * @param to 0 for the current revision
-     */
-    Differences(Client client, KeyRange range, long from, long to) {
-        // The current revision comes first, so that it is not older than the other one.
-        after = new KeyPages(client, range, to, false);
-        before = new KeyPages(client, range, from, false);
+    Differences(Iterator<KeyValue> before, Iterator<KeyValue> after) {
+        this.before = before;
+        this.after = after;
         left = following(before);
         right = following(after);
     }
 
-    /** The second revision, also if it is the current one. */
-    long revision() {
-        return after.revision();
-    }
-
-    private static Optional<KeyValue> following(KeyPages pages) {
+    private static Optional<KeyValue> following(Iterator<KeyValue> pages) {
         return pages.hasNext() ? Optional.of(pages.next()) : Optional.empty();
     }
 

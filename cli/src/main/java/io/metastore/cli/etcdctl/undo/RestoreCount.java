@@ -1,6 +1,6 @@
-package io.metastore.cli.etcdctl.browse;
+package io.metastore.cli.etcdctl.undo;
 
-import io.metastore.cli.etcdctl.browse.Differences.Difference;
+import io.metastore.cli.etcdctl.undo.Differences.Difference;
 
 /** How many keys get an earlier value, and how many are deleted because they had none. */
 record RestoreCount(long restored, long deleted) {
@@ -12,8 +12,10 @@ record RestoreCount(long restored, long deleted) {
                 : new RestoreCount(restored, deleted + 1);
     }
 
-    /** Only asked if there are deletions. */
     String question() {
+        if (deleted == 0) {
+            return "Restore %s?".formatted(keys(restored));
+        }
         return restored == 0
                 ? "Delete %s?".formatted(keys(deleted))
                 : "Restore %s and delete %s?".formatted(keys(restored), keys(deleted));
@@ -29,7 +31,7 @@ record RestoreCount(long restored, long deleted) {
         return restored == 0 ? deletion : restoration + ", " + deletion;
     }
 
-    private static String keys(long count) {
+    static String keys(long count) {
         return count + (count == 1 ? " key" : " keys");
     }
 }

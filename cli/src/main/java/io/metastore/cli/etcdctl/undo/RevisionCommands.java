@@ -1,0 +1,84 @@
+package io.metastore.cli.etcdctl.undo;
+
+import com.google.protobuf.ByteString;
+import io.metastore.cli.etcdctl.command.Command;
+import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
+import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.etcdctl.kv.KeyPages;
+import io.metastore.cli.etcdctl.kv.KeyRange;
+import io.metastore.cli.etcdctl.kv.TimeFlags;
+import java.util.List;
+
+/** Compares keys at two revisions, and returns keys to an earlier one. */
+public final class RevisionCommands {
+    private RevisionCommands() {}
+
+    public static Command diff() {
+        return Command.of(
+                        "diff",
+                        "<prefix>",
+                        "Lists the keys that differ between two revisions: + added, - deleted, ~ changed.",
+                        RevisionCommands::compare)
+                .with(
+                        Flag.PREFIX,
+                        Flag.integer(
+                                "rev",
+                                0,
+                                "The revisions to compare. Give it once to compare with now."),
+                        TimeFlags.flag(TimeFlags.AT, "Instead of --rev, the times to compare"),
+                        TimeFlags.BEFORE)
+                .examples(
+                        "diff /config/ --rev 100",
+                        "diff /config/ --rev 100 --rev 120",
+                        "diff /config/ --at 09:41");
+    }
+
+    public static Command restoreKeys() {
+        return Command.of(
+                        "restore-keys",
+                        "<prefix>",
+                        "Like undo, but it only asks people, and only before it deletes keys.",
+                        RevisionCommands::restore)
+                .with(
+                        Flag.PREFIX,
+                        Flag.integer("rev", 0, "The revision to return to."),
+                        TimeFlags.flag(TimeFlags.AT, "Instead of --rev, the time to return to"),
+                        TimeFlags.BEFORE,
+                        Flag.bool("dry-run", "Only show what would change."),
+                        Flag.bool("yes", "Delete newer keys without a question.").or('y'))
+                .examples(
+                        "restore-keys /config/ --rev 100 --dry-run",
+                        "restore-keys /config/ --before 09:41:07");
+    }
+
+    private static int compare(Invocation call) {
+        KeyRange range = KeyRange.prefix(call.arguments().prefix("diff needs one prefix"));
+        List<Long> revisions = TimeFlags.revisions(call, false);
+        if (revisions.isEmpty() || revisions.size() > 2) {
+            throw CommandFailure.arguments(
+                    "diff needs one or two revisions in --rev, or times in --at");
+        }
+        // The current revision comes first, so that it is not older than the other one.
+        var after =
+                new KeyPages(
+                        call.client(), range, revisions.size() == 2 ? revisions.get(1) : 0, false);
+        new Differences(new KeyPages(call.client(), range, revisions.get(0), false), after)
+                .forEachRemaining(difference -> call.print(difference.line(false)));
+        return ExitCodes.OK;
+    }
+
+    private static int restore(Invocation call) {
+        String usage = "restore-keys needs --prefix and --rev or --at";
+        ByteString prefix = call.arguments().prefix(usage);
+        long revision = TimeFlags.revision(call, false);
+        if (revision <= 0) {
+            throw CommandFailure.arguments(usage);
+        }
+        var history = new History(call, prefix);
+        history.noteDeletionsInSecond(revision);
+        var plan = new Plan(call, prefix, () -> history.keys(revision), false);
+        return plan.run(count -> count.deleted() > 0 && call.terminal().interaction().answers());
+    }
+}

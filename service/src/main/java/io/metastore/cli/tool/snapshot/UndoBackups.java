@@ -1,0 +1,189 @@
+package io.metastore.cli.tool.snapshot;
+
+import com.google.common.collect.Lists;
+import com.google.protobuf.ByteString;
+import io.metastore.api.etcdserverpb.ClusterGrpc;
+import io.metastore.api.etcdserverpb.MemberListRequest;
+import io.metastore.api.mvccpb.Event;
+import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.etcdctl.flags.CommandFailure;
+import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.etcdctl.kv.Point;
+import io.metastore.cli.etcdctl.undo.Backups;
+import io.metastore.cli.etcdctl.undo.LatestChanges;
+import io.metastore.cli.tool.Console;
+import io.metastore.cli.tool.ProgressOption;
+import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.Tools;
+import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Location;
+import io.metastore.continuous.PointSearch;
+import io.metastore.continuous.Replay;
+import io.metastore.continuous.RestorePoint;
+import io.metastore.continuous.Segment;
+import io.metastore.continuous.WorkDirectory;
+import io.metastore.feed.Changes;
+import io.metastore.feed.SegmentHeader;
+import io.metastore.text.Times;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Iterator;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The continuous backup of {@code undo}. Used once. */
+public final class UndoBackups implements Backups {
+    /** With the default limit and interval, about three hours. */
+    private static final int SEGMENTS_PER_ROW = 200;
+
+    @Mixin private LocationOptions options = new LocationOptions();
+    @Mixin private PointOptions wanted = new PointOptions();
+    @Mixin private ProgressOption progress = new ProgressOption();
+    @Mixin private WorkOption work = new WorkOption();
+
+    @Option(names = "--backup")
+    private String location = "";
+
+    @FunctionalInterface
+    private interface Use {
+        int of(Catalog catalog, ToolContext context) throws IOException;
+    }
+
+    private int use(Invocation call, Use use) {
+        var err = new PrintWriter(call.terminal().err(), true, StandardCharsets.UTF_8);
+        ToolContext context = ToolContext.of(new Console(err, err));
+        var flags = new CommandLine(this).setExpandAtFiles(false);
+        Tools.prepare(flags, call.terminal().environment());
+        try {
+            flags.parseArgs(call.arguments().given(FLAGS).toArray(String[]::new));
+            return options.use(
+                    location,
+                    (shelf, key) -> use.of(Catalog.read(Location.open(shelf, key)), context));
+        } catch (CommandLine.ParameterException | ToolFailure e) {
+            throw new CommandFailure(ExitCodes.ERROR, String.valueOf(e.getMessage()));
+        }
+    }
+
+    @Override
+    public void readLatest(Invocation call, ByteString prefix, long upTo, LatestChanges list) {
+        var unused =
+                use(
+                        call,
+                        (catalog, context) -> {
+                            long left = SEGMENTS_PER_ROW * call.arguments().number("limit");
+                            SegmentHeader newest =
+                                    new PointSearch(catalog, call.arguments().number("timeline"))
+                                            .newest()
+                                            .chapter();
+                            if (newest.getPosition().getRevision() < upTo) {
+                                call.terminal()
+                                        .note(
+                                                "The backup ends at revision %d, so the changes from there to %d are not listed."
+                                                        .formatted(
+                                                                newest.getPosition().getRevision(),
+                                                                upTo));
+                            }
+                            long second = 0;
+                            for (long number = newest.getNumber();
+                                    number >= catalog.oldest() && !list.isFull();
+                                    number--) {
+                                Segment segment = catalog.location().segment(number);
+                                if (segment.header().getTimeline() != newest.getTimeline()) {
+                                    break;
+                                }
+                                second =
+                                        add(
+                                                segment,
+                                                second,
+                                                event ->
+                                                        event.getKv().getModRevision() <= upTo
+                                                                && event.getKv()
+                                                                        .getKey()
+                                                                        .startsWith(prefix),
+                                                list);
+                                // What the history has shown does not count.
+                                if (segment.header().getPosition().getRevision() <= upTo
+                                        && --left == 0) {
+                                    call.terminal()
+                                            .note(
+                                                    "The backup was read back to %s; a higher --limit reads further."
+                                                            .formatted(
+                                                                    Times.show(
+                                                                            Instant.ofEpochSecond(
+                                                                                    second),
+                                                                            ZoneId
+                                                                                    .systemDefault())));
+                                    break;
+                                }
+                            }
+                            return ExitCodes.OK;
+                        });
+    }
+
+    /**
+     * A change has the second of the mark after it.
+     *
+     * @param next the second of the first mark after the segment
+     * @return that of its own first mark
+     */
+    private static long add(Segment segment, long next, Predicate<Event> wanted, LatestChanges list)
+            throws IOException {
+        long second = next;
+        for (Changes step : Lists.reverse(segment.changes())) {
+            if (step.getTimeMillis() > 0) {
+                // A mark on the very second belongs to the one before, which includes it.
+                second = (step.getTimeMillis() - 1) / 1000;
+            }
+            for (Event event : step.getEventsList()) {
+                if (wanted.test(event)) {
+                    list.add(event, second);
+                }
+            }
+        }
+        return second;
+    }
+
+    @Override
+    public int withKeys(
+            Invocation call,
+            ByteString prefix,
+            Point point,
+            ToIntFunction<Supplier<Iterator<KeyValue>>> use) {
+        wanted.use(point);
+        return use(
+                call,
+                (catalog, context) -> {
+                    RestorePoint found = wanted.find(catalog, context.console());
+                    long cluster =
+                            call.client()
+                                    .stub(ClusterGrpc::newBlockingStub)
+                                    .memberList(MemberListRequest.getDefaultInstance())
+                                    .getHeader()
+                                    .getClusterId();
+                    if (cluster != found.chapter().getPosition().getClusterId()) {
+                        call.terminal()
+                                .alert(
+                                        "The backup is of another cluster, or of this one before it was restored.");
+                    }
+                    try (WorkDirectory room = work.open();
+                            var shown = new ReplayProgress(progress, context)) {
+                        return new Replay(catalog, found, room.path(), shown.watchers())
+                                .withKeys(
+                                        keys -> {
+                                            shown.clear();
+                                            return use.applyAsInt(
+                                                    () -> Replay.iterator(keys, prefix));
+                                        });
+                    }
+                });
+    }
+}
