@@ -61,8 +61,21 @@ stage_program() {
     cp -r "$root/service/target/quarkus-app/." "$root/service/src/main/jvm/jvm.options" "$1/lib"
     rm -f "$1"/lib/metastore.* "$1/lib/quarkus-app-dependencies.txt"
     cp "$root/metastore" "$root/LICENSE" "$root/CHANGELOG.md" "$root/deploy/archive/README.md" "$1"
-    cp -r "$root/docs" "$1"
+    cp -r "$root/docs" "$root/examples" "$1"
+    tar -C "$root" -cf - deploy/{compose,crds,grafana,helm,kustomize,prometheus} {api,service}/src/main/proto | tar -C "$1" -xf -
+    drop_dead_links "$1"
     set_times "$1"
+}
+
+# Pages also lead to tests and sources, which no package has. Those links become text.
+drop_dead_links() {
+    local page target
+    find "$1" -name '*.md' | while read -r page; do
+        { grep -oE '\]\([^):#]+' "$page" || true; } | cut -c3- | sort -u | while read -r target; do
+            [[ -e ${page%/*}/$target && $target != ../README.md ]] ||
+                sed -i -E "s|\[([^][]*)\]\($target(#[^)]*)?\)|\1|g" "$page"
+        done
+    done
 }
 
 # The JVM compares the times of the program's files with those in the class archive.
@@ -114,7 +127,7 @@ pack_debian() {
     mkdir -p "$tree"/{DEBIAN,etc/metastore,usr/bin,usr/lib/systemd/system,usr/share/doc/metastore}
     cp -a "$1" "$tree/usr/lib/metastore"
     mv "$tree/usr/lib/metastore/LICENSE" "$tree/usr/share/doc/metastore/copyright"
-    mv "$tree"/usr/lib/metastore/{CHANGELOG.md,docs} "$tree/usr/share/doc/metastore"
+    mv "$tree"/usr/lib/metastore/{CHANGELOG.md,docs,examples,deploy,api,service} "$tree/usr/share/doc/metastore"
     rm "$tree/usr/lib/metastore/README.md"
     ln -s ../lib/metastore/metastore "$tree/usr/bin/metastore"
     install -m 644 "$from/metastore.yaml" "$tree/etc/metastore"

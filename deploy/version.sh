@@ -1,18 +1,25 @@
 #!/bin/sh
-# Prints MetaStore's version, or changes it everywhere. It is defined in pom.xml; Maven's modules, the
-# operator's manifests and some pages have to repeat it.
+# Prints MetaStore's version, or changes it. It is the property revision of pom.xml. Manifests, charts and some pages are
+# read without a build, so they have copies.
 #
-# usage: deploy/version.sh [NEW_VERSION]
+# usage: deploy/version.sh [NEW_VERSION | --check]
 set -eu
 cd "$(dirname "$0")/.."
-version=$(sed -n 's|^  <version>\(.*\)</version>|\1|p' pom.xml)
+version=$(sed -n 's|^ *<revision>\(.*\)</revision>|\1|p' pom.xml)
+copies='deploy/kustomize/base/deployment.yaml deploy/helm/metastore/Chart.yaml deploy/helm/metastore-operator/Chart.yaml
+docs/first-steps.md docs/install.md docs/quarkus.md docs/sdk.md'
 case ${1:-} in
     '') echo "$version" ;;
+    --check)
+        for file in $copies; do
+            grep -qF "$version" "$file" || { echo "$file names another version than pom.xml" >&2 && exit 1; }
+        done
+        ;;
     [0-9]*)
         escaped=$(echo "$version" | sed 's/\./\\./g')
-        sed -i "s|<version>$escaped</version>|<version>$1</version>|" pom.xml ./*/pom.xml ./*/*/pom.xml
-        sed -i "s|$escaped|$1|" deploy/kustomize/base/deployment.yaml \
-            docs/first-steps.md docs/install.md docs/quarkus.md docs/sdk.md
+        sed -i "s|<revision>$escaped<|<revision>$1<|" pom.xml
+        # shellcheck disable=SC2086 # a list of files
+        sed -i "s|$escaped|$1|g" $copies
         ;;
     *) sed -n '2,5s/^# \{0,1\}//p' "$0" ;;
 esac

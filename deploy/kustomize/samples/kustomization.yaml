@@ -6,3 +6,4 @@ resources:
   - backups-in-s3.yaml
   - secure.yaml
   - standby.yaml
+  - kamaji.yaml

@@ -20,10 +20,7 @@ fi
 packages=$(cd "$packages" && pwd)
 (cd "$packages" && sha256sum --check --quiet SHA256SUMS)
 version=$("$root/deploy/version.sh")
-for file in "$root"/*/pom.xml "$root"/*/*/pom.xml "$root/deploy/kustomize/base/deployment.yaml" \
-    "$root"/docs/{first-steps,install,quarkus,sdk}.md; do
-    grep -qF "$version" "$file" || store_fail "$file names another version than pom.xml; use deploy/version.sh"
-done
+"$root/deploy/version.sh" --check
 
 store_open
 # The first member of the archive without Java creates a class archive before it starts.
@@ -50,7 +47,40 @@ check_pages() {
     for page in $pages; do
         [[ -f $home/$page ]] || store_fail "the archive lacks $page"
     done
+    find "$home" -name '*.md' | while read -r page; do
+        { grep -oE '\]\([^):#]+' "$page" || true; } | cut -c3- | while read -r target; do
+            [[ -e ${page%/*}/$target ]] || store_fail "$page has a dead link to $target"
+        done
+    done
+    [[ -f $home/deploy/prometheus/member-rules.yaml && -f $home/deploy/grafana/metastore.json ]] ||
+        store_fail "the archive lacks the alert rules or the dashboard"
 }
+
+# As in "Somebody deleted keys" of the manual: from the history, and after a compaction from a backup.
+try_undo() (
+    export ETCDCTL_ENDPOINTS=$store_scheme://$store_endpoints
+    local backups=$store_directory/backups agent revision from=() expected=$'/config/a\n1\n/config/b\n2'
+    "$store_launcher" backup run "$backups" --interval 1s 2>"$backups.log" &
+    agent=$!
+    trap 'kill "$agent" 2>/dev/null' EXIT
+    "$store_launcher" put /config/a 1 >/dev/null
+    "$store_launcher" put /config/b 2 >/dev/null
+    timeout 300 sh -c "until grep -q 'can restore' '$backups.log'; do sleep 0.2; done" || store_fail "$(<"$backups.log")"
+    for way in history backup; do
+        revision=$("$store_launcher" del --prefix /config/ -w json | grep -oP '"revision":\K\d+')
+        if [[ $way == backup ]]; then
+            timeout 300 sh -c "until '$store_launcher' backup list '$backups' | grep -q ' to $revision\$'; do sleep 0.2; done"
+            "$store_launcher" compaction "$revision" >/dev/null
+            from=(--backup "$backups")
+        fi
+        [[ $("$store_launcher" undo /config/ "${from[@]}" 2>&1) == *"add: --before $revision" ]] ||
+            store_fail "undo does not find the deletion in the $way"
+        "$store_launcher" undo /config/ "${from[@]}" --before "$revision" --yes
+        [[ $("$store_launcher" get --prefix /config/) == "$expected" ]] || store_fail "undo has failed with the $way"
+        # Without a pause, two deletions are listed as one.
+        sleep 2
+    done
+)
 
 # Its member keeps its data on disk, and so needs the library of this platform.
 try_archive() {
@@ -67,6 +97,7 @@ try_archive() {
         export ETCDCTL_CACERT=$place/certs/ca.crt
     fi
     store_start metastore 1 "${flags[@]}"
+    [[ $store_scheme != https ]] || try_undo
     try_member "$1"
     unset ETCDCTL_CACERT
     rm -rf "$place"

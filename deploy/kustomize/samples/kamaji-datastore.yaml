@@ -1,0 +1,16 @@
+# For the cluster of kamaji.yaml in the namespace default. Needs Kamaji.
+apiVersion: kamaji.clastix.io/v1alpha1
+kind: DataStore
+metadata:
+  name: metastore
+spec:
+  driver: etcd
+  endpoints: ["kamaji-client.default.svc:2379"]
+  tlsConfig:
+    # Kamaji signs the certificates of its control planes with this key.
+    certificateAuthority:
+      certificate: {secretReference: {name: kamaji-ca, namespace: default, keyPath: tls.crt}}
+      privateKey: {secretReference: {name: kamaji-ca, namespace: default, keyPath: tls.key}}
+    clientCertificate:
+      certificate: {secretReference: {name: kamaji.root, namespace: default, keyPath: tls.crt}}
+      privateKey: {secretReference: {name: kamaji.root, namespace: default, keyPath: tls.key}}

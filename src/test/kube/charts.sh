@@ -1,0 +1,76 @@
+#!/usr/bin/env bash
+# The packaged Helm charts give the objects of the overlays, and a real API server takes their install, upgrade and uninstall.
+set -euo pipefail
+
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+root=$here/../../..
+# shellcheck source=../tools/store.sh
+source "$here/../tools/store.sh"
+# shellcheck source=apiserver.sh
+source "$here/apiserver.sh"
+programs=$("$here/programs.sh" | tail -n 1)
+PATH=$programs:$("$here/../tools/helm.sh" | tail -n 1):$PATH
+
+store_open
+trap 'status=$?; apiserver_stop; set +e; (exit $status); store_close' EXIT
+run=$store_directory
+export KUBECONFIG=$run/kubeconfig KUBECACHEDIR=$run/cache HELM_CACHE_HOME=$run/cache
+store_start "$("$here/../tools/etcd.sh" | tail -n 1)/etcd" 1
+apiserver_certificates "$run"
+apiserver_start "$programs/kube-apiserver" "$run" "http://$store_endpoints"
+chmod 600 "$KUBECONFIG"
+kubectl apply -f "$root/operator/src/test/resources/other-crds.yaml" >/dev/null
+
+helm package --destination "$run" "$root"/deploy/helm/* >/dev/null 2>"$run/package.log" || store_fail "$(<"$run/package.log")"
+version=$("$root/deploy/version.sh")
+operator=$run/metastore-operator-$version.tgz cluster=$run/metastore-$version.tgz
+
+# Prints the objects on standard input in a fixed order. Helm's users create the namespace.
+sorted() {
+    kubectl label --local -f - -o json compared=yes | python3 -c 'import json, sys
+text, objects = sys.stdin.read().strip(), []
+while text:
+    found, end = json.JSONDecoder().raw_decode(text)
+    objects += [one for one in found.get("items", [found]) if one["kind"] != "Namespace"]
+    text = text[end:].strip()
+assert len(objects) > 5
+print(json.dumps(sorted(objects, key=lambda one: (one["kind"], one["metadata"]["name"])), indent=1, sort_keys=True))'
+}
+
+# same OVERLAY NAMESPACE [FLAG...]
+same() {
+    kubectl kustomize "$root/deploy/kustomize/$1" | sorted >"$run/overlay.json"
+    helm template operator "$operator" --namespace "$2" --set crds=false "${@:3}" | sorted >"$run/chart.json"
+    diff -u "$run/overlay.json" "$run/chart.json" || store_fail "the chart differs from the overlay $1"
+}
+same cluster-wide metastore-operator
+same monitoring metastore-operator --set monitoring=true
+same one-namespace default --set clusterWide=false
+
+# expect TEXT ARGUMENT...: of kubectl get
+expect() {
+    local found
+    found=$(kubectl get "${@:2}")
+    [[ $found == "$1" ]] || store_fail "expected $1 from ${*:2}, found $found"
+}
+
+helm install operator "$operator" --namespace stores --create-namespace >/dev/null
+kubectl wait --for condition=Established crd/metastoreclusters.metastore.io >/dev/null
+helm install shop "$cluster" --set-json 'spec.tls={}' >/dev/null
+expect '3 {}' msc shop -o 'jsonpath={.spec.replicas} {.spec.tls}'
+
+# As if an older chart had installed it.
+kubectl patch crd metastoreclusters.metastore.io --type merge -p '{"spec":{"names":{"shortNames":["old"]}}}' >/dev/null
+helm upgrade operator "$operator" --namespace stores --set replicas=1,image.prefix=example.com/,image.tag=9.9.9 >/dev/null
+expect msc crd metastoreclusters.metastore.io -o 'jsonpath={.spec.names.shortNames[0]}'
+expect '1 example.com/metastore-operator:9.9.9' deployment metastore-operator --namespace stores \
+    -o 'jsonpath={.spec.replicas} {.spec.template.spec.containers[0].image}'
+helm upgrade shop "$cluster" --reuse-values --set spec.replicas=5 >/dev/null
+[[ $(helm upgrade shop "$cluster" --reuse-values --set spec.replicas=2 2>&1) == *'replicas must be 1, 3, 5 or 7'* ]] ||
+    store_fail "two members were not refused"
+[[ $(helm template shop "$cluster" --set replicas=5 2>&1) == *replicas*'not allowed'* ]] || store_fail "an unknown value was not refused"
+
+helm uninstall operator --namespace stores >/dev/null
+expect '' deployments --namespace stores -o name
+expect 5 metastoreclusters shop -o 'jsonpath={.spec.replicas}'
+echo "the charts work"
