@@ -82,6 +82,7 @@ class NodeMetricsTest {
             metastore_leader_priority_transfer_failures_total 0
             metastore_leader_priority_transfers_total 0
             metastore_leader_trouble_handovers_total 0
+            metastore_lease_refusals_total 0
             metastore_leases 1
             metastore_member_corrupt 0
             metastore_member_recovering 1
@@ -94,7 +95,6 @@ class NodeMetricsTest {
             metastore_member_trouble{cause="unreachable"} 0
             metastore_process_paused_seconds_total 0
             metastore_repair_last_timestamp_seconds 0
-            metastore_lease_refusals_total 0
             metastore_repair_refused 0
             metastore_repairs_total 0
             metastore_state_native_memory_bytes 0
