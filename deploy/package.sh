@@ -71,7 +71,7 @@ stage_program() {
 drop_dead_links() {
     local page target
     find "$1" -name '*.md' | while read -r page; do
-        { grep -oE '\]\([^):#]+' "$page" || true; } | cut -c3- | sort -u | while read -r target; do
+        { grep -oP '\]\(\K[^):#]+(?=[)#])' "$page" || true; } | sort -u | while read -r target; do
             [[ -e ${page%/*}/$target && $target != ../README.md ]] ||
                 sed -i -E "s|\[([^][]*)\]\($target(#[^)]*)?\)|\1|g" "$page"
         done

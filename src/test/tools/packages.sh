@@ -48,7 +48,7 @@ check_pages() {
         [[ -f $home/$page ]] || store_fail "the archive lacks $page"
     done
     find "$home" -name '*.md' | while read -r page; do
-        { grep -oE '\]\([^):#]+' "$page" || true; } | cut -c3- | while read -r target; do
+        { grep -oP '\]\(\K[^):#]+(?=[)#])' "$page" || true; } | while read -r target; do
             [[ -e ${page%/*}/$target ]] || store_fail "$page has a dead link to $target"
         done
     done
