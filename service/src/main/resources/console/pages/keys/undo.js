@@ -2,6 +2,8 @@ import {html, useState} from '../../lib.js';
 import {Problem} from '../../api/client.js';
 import {canDelete, useSession} from '../../api/session.js';
 import {t} from '../../i18n/text.js';
+import {toEntry} from '../../parts/bytes.js';
+import {AsCommand} from '../../parts/command.js';
 import {Button} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {KeyName, nameText} from '../../parts/key-name.js';
@@ -42,5 +44,8 @@ function Question({keyBytes: key, revision, onDone, onClose}) {
     ${folder.length > 0 && html`<p><label><input type="checkbox" checked=${whole} onChange=${() => setWhole(!whole)} />
       ${' '}${t('undo.folder')} <${KeyName} bytes=${folder} /></label></p>`}
     <${State} of=${found}>${() => plan && html`<${Plan} plan=${plan} />`}<//>
+    <${AsCommand} commands=${{
+      curl: {method: 'POST', path: 'api/v1/restore', body: {...whole ? toEntry(folder, 'prefix') : toEntry(key), revision: revision - 1}},
+    }} />
   <//>`;
 }
