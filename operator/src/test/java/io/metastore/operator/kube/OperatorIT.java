@@ -398,12 +398,18 @@ final class OperatorIT {
     @Test
     @Order(10)
     void a_backup_goes_to_s3_with_the_credentials_of_a_secret() throws Exception {
+        lab.kubectl(
+                "create",
+                "secret",
+                "generic",
+                "key",
+                "--from-literal=backup.key=" + "5e".repeat(32));
         lab.create(
                 """
                 apiVersion: metastore.io/v1alpha1
                 kind: MetaStoreBackup
                 metadata: {name: to-s3, namespace: default}
-                spec: {clusterName: demo, file: monday.db, s3: %s}
+                spec: {clusterName: demo, file: monday.db, keySecret: key, s3: %s}
                 """
                         .formatted(minio.place("team/demo")));
 
@@ -412,6 +418,7 @@ final class OperatorIT {
         assertThat(lab.kubectl("get", "msb", "to-s3"))
                 .contains("s3://backups/team/demo/monday.db", "Completed");
         assertThat(lab.kubectl("get", "job", "to-s3-save", "-o", "yaml"))
+                .contains("--key-file=")
                 .doesNotContain(Minio.PASSWORD);
     }
 
@@ -549,12 +556,6 @@ final class OperatorIT {
         assertThat(patchSecure("{restore: {claimName: a, file: b, toTime: 10m, toRevision: 7}}"))
                 .contains("toTime must have a date and a zone", "either toTime or toRevision");
 
-        lab.kubectl(
-                "create",
-                "secret",
-                "generic",
-                "key",
-                "--from-literal=backup.key=" + "5e".repeat(32));
         Kv.put(secure.channel(0, "root"), KEY, VALUE);
         assertThat(
                         patchSecure(
@@ -575,6 +576,9 @@ final class OperatorIT {
                 new Writer(
                         IntStream.range(0, 3).mapToObj(n -> secure.channel(n, "root")).toList())) {
             Certificate old = secure.age();
+            patchSecure("{auth: {unlisted: Keep}}");
+            lab.await("the operator has seen that", () -> lab.isSettled(SECURE, 3));
+            secure.addControlPlane("plane");
             lab.patch(
                     SECURE,
                     "{\"auth\":{\"users\":[{\"name\":\"shop\",\"roles\":[\"orders\"]},"
@@ -596,6 +600,8 @@ final class OperatorIT {
                                             .equals(VALUE));
             check(writer);
         }
+        assertThat(write("plane", "/plane/a")).isEqualTo(Status.Code.OK);
+        assertThat(write("plane", "orders/1")).isEqualTo(Status.Code.PERMISSION_DENIED);
         assertThat(KubeLab.uids(lab.members(SECURE))).isEqualTo(pods);
         assertThat(lab.members(SECURE))
                 .allMatch(
@@ -833,7 +839,7 @@ final class OperatorIT {
                 apiVersion: metastore.io/v1alpha1
                 kind: MetaStoreCluster
                 metadata: {name: from-s3, namespace: default}
-                spec: {replicas: 1, restore: {file: monday.db, s3: %s}}
+                spec: {replicas: 1, restore: {file: monday.db, keySecret: key, s3: %s}}
                 """
                         .formatted(minio.place("team/demo/")));
 

@@ -1,9 +1,17 @@
 package io.metastore.operator.kube;
 
+import com.google.protobuf.ByteString;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.metastore.api.authpb.Permission;
+import io.metastore.api.authpb.UserAddOptions;
+import io.metastore.api.etcdserverpb.AuthGrpc;
+import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
+import io.metastore.api.etcdserverpb.AuthRoleGrantPermissionRequest;
+import io.metastore.api.etcdserverpb.AuthUserAddRequest;
+import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.metastore.operator.certificate.Authority;
 import io.metastore.operator.certificate.Issued;
 import io.metastore.operator.manifest.CertificateProfile;
@@ -22,6 +30,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -114,6 +123,41 @@ final class SecureCluster {
                             return secret;
                         });
         return old.parse();
+    }
+
+    /** Does what Kamaji does for a control plane. */
+    void addControlPlane(String user) {
+        ManagedChannel root = channel(0, "root");
+        try {
+            var auth = AuthGrpc.newBlockingStub(root).withDeadlineAfter(1, TimeUnit.MINUTES);
+            var prefix =
+                    Permission.newBuilder()
+                            .setPermType(Permission.Type.READWRITE)
+                            .setKey(ByteString.copyFromUtf8("/" + user + "/"))
+                            .setRangeEnd(ByteString.copyFromUtf8("/" + user + "0"));
+            var unused =
+                    List.of(
+                            auth.userAdd(
+                                    AuthUserAddRequest.newBuilder()
+                                            .setName(user)
+                                            .setOptions(
+                                                    UserAddOptions.newBuilder().setNoPassword(true))
+                                            .build()),
+                            auth.roleAdd(AuthRoleAddRequest.newBuilder().setName(user).build()),
+                            auth.roleGrantPermission(
+                                    AuthRoleGrantPermissionRequest.newBuilder()
+                                            .setName(user)
+                                            .setPerm(prefix)
+                                            .build()),
+                            auth.userGrantRole(
+                                    AuthUserGrantRoleRequest.newBuilder()
+                                            .setUser(user)
+                                            .setRole(user)
+                                            .build()));
+        } finally {
+            root.shutdownNow();
+        }
+        issue("." + user, new Authority(issued("-ca"), Clock.systemUTC()), user, List.of());
     }
 
     /** Does what cert-manager does for the request of the secret with this suffix. */
