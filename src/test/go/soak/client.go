@@ -96,7 +96,7 @@ func (c *client) work(ctx context.Context) {
 	for number := range c.kind.writers {
 		c.run.repeat(ctx, c.String()+": transaction", 0, c.paced(ctx, newWriter(c, number).step))
 	}
-	c.run.repeat(ctx, c.String()+": list", listGap, c.list)
+	c.run.repeat(ctx, c.String()+": list", listGap, func(_ context.Context, r *rand.Rand) error { return c.list(ctx, r) })
 	c.run.repeat(ctx, c.String()+": lease", leaseGap, c.paced(ctx, c.lease))
 }
 

@@ -15,7 +15,8 @@ import (
 
 const pageKeysMax = 50
 
-// list reads all keys of the client in pages at one revision. Each page says how many keys remain.
+// list reads all keys of the client in pages at one revision. Each page says how many keys remain, and has a time limit
+// of its own.
 func (c *client) list(ctx context.Context, r *rand.Rand) error {
 	need := c.run.history.need()
 	defer c.run.history.release(need)
@@ -23,7 +24,9 @@ func (c *client) list(ctx context.Context, r *rand.Rand) error {
 	need.Store(acknowledged)
 	request := &pb.RangeRequest{Key: c.prefix, RangeEnd: c.end, Limit: 10 + r.Int64N(pageKeysMax-10)}
 	for remaining := int64(-1); remaining != 0; {
-		page, err := c.kv.Range(ctx, request)
+		limited, done := context.WithTimeout(ctx, patience)
+		page, err := c.kv.Range(limited, request)
+		done()
 		if err != nil {
 			return err
 		}
