@@ -4,10 +4,12 @@ import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Finds out whether the files that the newest point needs are whole. It reads each of them once,
@@ -27,9 +29,44 @@ public final class Audit {
      * Returns the damage, or nothing. Also mends {@link Location#FORMAT}.
      *
      * @param responded runs whenever a part of a file has arrived
+     * @param later is asked again and again while a base is read, which can take long; it gives a
+     *     segment of the same base when the segments up to it are to be looked at once more
      */
-    public Optional<String> check(SegmentHeader newest, Runnable responded) throws IOException {
+    public Optional<String> check(
+            SegmentHeader newest, Runnable responded, Supplier<Optional<SegmentHeader>> later)
+            throws IOException {
         location.mendFormat();
+        Base base = newest.getBase();
+        try {
+            Map<String, String> listed = checkSegments(newest, responded);
+            good.keySet().retainAll(listed.keySet());
+            if (listed.containsKey(base.getName()) && isNew(base.getName(), listed)) {
+                location.copy(
+                        base,
+                        OutputStream.nullOutputStream(),
+                        (what, bytes, total) -> {
+                            responded.run();
+                            try {
+                                Optional<SegmentHeader> due = later.get();
+                                if (due.isPresent()) {
+                                    var unused = checkSegments(due.get(), responded);
+                                }
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        });
+            }
+            keep(base.getName(), listed);
+            location.copyFormat(base);
+            return Optional.empty();
+        } catch (LocationException.Damage e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Returns the stamps of the base and the segments. */
+    private Map<String, String> checkSegments(SegmentHeader newest, Runnable responded)
+            throws IOException {
         Base base = newest.getBase();
         long first = base.getFirstSegment();
         Map<String, String> listed = new HashMap<>();
@@ -40,34 +77,21 @@ public final class Audit {
                             Location.digits(first - 1),
                             (name, stamp) -> listed.put(folder + "/" + name, stamp));
         }
-        try {
-            // Rules that archive or delete find the oldest files first.
-            for (String name : List.of(base.getName(), Location.segmentName(first))) {
-                if (!location.shelf().exists(name)) {
-                    throw location.damage(name, Location.MISSING);
-                }
+        // Rules that archive or delete find the oldest files first.
+        for (String name : List.of(base.getName(), Location.segmentName(first))) {
+            if (!location.shelf().exists(name)) {
+                throw location.damage(name, Location.MISSING);
             }
-            for (long number = first; number <= newest.getNumber(); number++) {
-                String name = Location.segmentName(number);
-                if (isNew(name, listed)) {
-                    var unused = location.segment(number);
-                    responded.run();
-                    keep(name, listed);
-                }
-            }
-            if (listed.containsKey(base.getName()) && isNew(base.getName(), listed)) {
-                location.copy(
-                        base,
-                        OutputStream.nullOutputStream(),
-                        (what, bytes, total) -> responded.run());
-            }
-            keep(base.getName(), listed);
-            good.keySet().retainAll(listed.keySet());
-            location.copyFormat(base);
-            return Optional.empty();
-        } catch (LocationException.Damage e) {
-            return Optional.of(String.valueOf(e.getMessage()));
         }
+        for (long number = first; number <= newest.getNumber(); number++) {
+            String name = Location.segmentName(number);
+            if (isNew(name, listed)) {
+                var unused = location.segment(number);
+                responded.run();
+                keep(name, listed);
+            }
+        }
+        return listed;
     }
 
     private boolean isNew(String name, Map<String, String> listed) {

@@ -95,10 +95,12 @@ public final class Replay implements StateSource {
 
     /** Passes on the keys with a prefix, without making a data directory. */
     public void visit(ByteString prefix, Consumer<KeyValue> visitor) throws IOException {
-        try (Engine engine = temporaryEngine()) {
-            load(engine, RestoreOptions.DEFAULT);
-            visit(new MvccStore(engine), prefix, visitor);
-        }
+        var unused =
+                withKeys(
+                        keys -> {
+                            visit(keys, prefix, visitor);
+                            return 0;
+                        });
     }
 
     /** Lets somebody read the keys, without making a data directory. */

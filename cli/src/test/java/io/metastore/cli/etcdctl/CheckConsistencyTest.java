@@ -30,7 +30,8 @@ final class CheckConsistencyTest {
         NONE,
         OLD_REVISION,
         OLD_VALUES,
-        LOST_WRITE
+        LOST_WRITE,
+        WRONG_EVENT
     }
 
     /** A store of one member. */
@@ -61,7 +62,11 @@ final class CheckConsistencyTest {
                                             .setKv(
                                                     KeyValue.newBuilder()
                                                             .setKey(key)
-                                                            .setValue(value)
+                                                            .setValue(
+                                                                    fault == Fault.WRONG_EVENT
+                                                                                    && puts == 2
+                                                                            ? key
+                                                                            : value)
                                                             .setModRevision(states.size())))
                             .build();
             states.add(next);
@@ -149,7 +154,8 @@ final class CheckConsistencyTest {
         "NONE,0,PASS: 0 faults",
         "OLD_REVISION,1,after a client had seen",
         "OLD_VALUES,1,where the history has",
-        "LOST_WRITE,1,lost write"
+        "LOST_WRITE,1,lost write",
+        "WRONG_EVENT,1,FAIL"
     })
     void a_planted_fault_is_found(Fault fault, int code, String text) {
         var store = new Store(fault);

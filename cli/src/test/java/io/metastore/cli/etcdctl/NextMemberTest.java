@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.metastore.api.etcdserverpb.AuthGrpc;
+import io.metastore.api.etcdserverpb.AuthenticateRequest;
+import io.metastore.api.etcdserverpb.AuthenticateResponse;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
@@ -15,11 +18,15 @@ import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.api.v3electionpb.ElectionGrpc;
+import io.metastore.api.v3electionpb.LeaderRequest;
+import io.metastore.api.v3electionpb.LeaderResponse;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -105,6 +112,53 @@ final class NextMemberTest {
             assertThat(script.run(command.split(" ", -1))).as(script.err()).isZero();
             assertThat(script.out()).contains(end);
             assertThat(served).containsExactlyInAnyOrder("one", "two");
+        }
+    }
+
+    /** The member has no leader for a moment: it ends the stream, and refuses the next sign-in. */
+    @Test
+    void a_command_that_listens_outlives_a_failed_sign_in_and_repeats_nothing() {
+        var signIns = new AtomicInteger();
+        var users =
+                new AuthGrpc.AuthImplBase() {
+                    @Override
+                    public void authenticate(
+                            AuthenticateRequest request, StreamObserver<AuthenticateResponse> to) {
+                        if (signIns.incrementAndGet() == 2) {
+                            to.onError(Status.DEADLINE_EXCEEDED.asException());
+                        } else {
+                            to.onNext(AuthenticateResponse.newBuilder().setToken("token").build());
+                            to.onCompleted();
+                        }
+                    }
+                };
+        var election =
+                new ElectionGrpc.ElectionImplBase() {
+                    @Override
+                    public void observe(LeaderRequest request, StreamObserver<LeaderResponse> to) {
+                        int call = calls.incrementAndGet();
+                        for (int revision = 1; revision <= call; revision++) {
+                            to.onNext(
+                                    LeaderResponse.newBuilder()
+                                            .setKv(
+                                                    KeyValue.newBuilder()
+                                                            .setKey(
+                                                                    ByteString.copyFromUtf8(
+                                                                            "leader" + revision))
+                                                            .setModRevision(revision))
+                                            .build());
+                        }
+                        to.onError(
+                                (call == 1 ? Status.UNAVAILABLE : Status.PERMISSION_DENIED)
+                                        .asException());
+                    }
+                };
+        try (var member = new CannedServer(users, election)) {
+            var script = new EtcdctlRun(member.endpoint()).asMetastore();
+
+            assertThat(script.run("elect", "--listen", "name", "--user=a:b")).isOne();
+
+            assertThat(script.out()).as(script.err()).isEqualTo("leader1\n\nleader2\n\n");
         }
     }
 }

@@ -22,7 +22,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * Keeps the feed of a cluster in a location. It has no state of its own: after a kill, or when
@@ -132,7 +135,7 @@ public final class BackupAgent {
             last = newest.getBase();
 
             try {
-                String damage = audit.check(newest, status::responded).orElse("");
+                String damage = audit.check(newest, status::responded, whenDue(newest)).orElse("");
                 // Retention may delete a base as soon as there is a newer one.
                 if (damage.isEmpty() || status.newest().getBase().equals(last)) {
                     status.audited(last, damage, "");
@@ -146,6 +149,23 @@ public final class BackupAgent {
                 pause = Math.min(AUDIT_RETRY_MILLIS, settings.auditMillisMax());
             }
         }
+    }
+
+    /** Gives the newest segment of the same base, as often as an audit is due. */
+    private Supplier<Optional<SegmentHeader>> whenDue(SegmentHeader audited) {
+        Base base = audited.getBase();
+        var lastMillis = new AtomicLong(host.steadyMillis());
+        return () -> {
+            SegmentHeader newest = status.newest();
+            long now = host.steadyMillis();
+            if (!newest.getBase().equals(base)
+                    || now - lastMillis.get()
+                            < settings.auditMillis(newest.getNumber() - base.getFirstSegment())) {
+                return Optional.empty();
+            }
+            lastMillis.set(now);
+            return Optional.of(newest);
+        };
     }
 
     /** Follows the segments of another agent, until it has missed three. */

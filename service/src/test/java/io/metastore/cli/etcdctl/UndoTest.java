@@ -134,6 +134,15 @@ final class UndoTest {
     }
 
     @Test
+    void a_folder_that_is_deleted_key_by_key_is_listed_with_its_first_revision() {
+        ok("del /config/a");
+        ok("del /config/b");
+
+        assertThat(ok("undo /config/")).containsPattern("(?m)^ +4 .* 2 keys deleted +/config/a$");
+        assertThat(script.err()).contains("add: --before 4");
+    }
+
+    @Test
     void what_is_compacted_leads_to_the_backup() {
         ok("del --prefix /config/");
         ok("compaction 4");
@@ -142,6 +151,8 @@ final class UndoTest {
         assertThat(script.err()).contains("up to revision 4 are compacted", "--backup");
         assertThat(run("undo /config/ --before 4 -y")).isOne();
         assertThat(script.err()).contains("revision 3 has been compacted", "--backup");
+        assertThat(run("undo /config/ --before 99 -y")).isOne();
+        assertThat(script.err()).contains("has only reached revision 4", "--backup");
     }
 
     @Test

@@ -261,6 +261,19 @@ class AgentTest {
         stage.assertBackedUp(20 * SECOND);
     }
 
+    @Test
+    void a_segment_that_is_lost_while_a_new_base_is_read_back_ends_the_readiness() {
+        IntStream.range(0, 8).forEach(i -> source.put("large/" + i, 500_000));
+        start();
+        bucket.crawlsInBases = true;
+        stage.await("a second base", 2 * MINUTE, () -> bucket.names("bases").size() == 2);
+        stage.work(15 * SECOND);
+        assertThat(agent.isReady()).isTrue();
+        List<String> names = bucket.names("segments");
+        bucket.lose(names.get(names.size() - 1));
+        stage.await("damage", 10 * SECOND, () -> agent.readiness().startsWith("damaged"));
+    }
+
     @ParameterizedTest
     @CsvSource({"bases,false", "segments,false", "bases,true", "segments,true"})
     void a_changed_file_of_the_same_size_ends_the_readiness(String folder, boolean whileAway)

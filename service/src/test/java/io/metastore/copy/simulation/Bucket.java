@@ -6,6 +6,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import io.metastore.continuous.Shelf;
 import java.io.ByteArrayOutputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -36,6 +37,9 @@ final class Bucket {
 
     /** Leaves out the end of each list, without a sign. */
     boolean cutsLists;
+
+    /** Gives out a base with 100 kB per second. */
+    boolean crawlsInBases;
 
     Bucket(World world) {
         this.world = world;
@@ -131,7 +135,19 @@ final class Bucket {
         public @Nullable InputStream open(String name) throws IOException {
             travel();
             Stored object = objects.get(name);
-            return object == null ? null : object.content().newInput();
+            if (object == null) {
+                return null;
+            }
+            return new FilterInputStream(object.content().newInput()) {
+                @Override
+                public int read(byte[] into, int offset, int length) throws IOException {
+                    int bytes = super.read(into, offset, length);
+                    if (remote && crawlsInBases && bytes > 0 && name.startsWith("bases")) {
+                        world.sleep(bytes / 100);
+                    }
+                    return bytes;
+                }
+            };
         }
 
         @Override

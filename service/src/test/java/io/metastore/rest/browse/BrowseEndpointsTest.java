@@ -3,6 +3,7 @@ package io.metastore.rest.browse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.metastore.Eventually;
 import io.metastore.rest.RestFixture;
 import java.net.http.HttpResponse;
 import java.time.Instant;
@@ -31,6 +32,9 @@ final class BrowseEndpointsTest {
 
     @Test
     void a_time_stands_for_a_revision() throws Exception {
+        var unused = REST.put("/kv/earlier", "1");
+        Instant next = Instant.now().plusSeconds(1);
+        Eventually.until("the next second", () -> Instant.now().isAfter(next));
         long revision = revision(REST.put("/kv/t/a", "1"));
         String time = data(REST.get("/api/v1/history/t/a")).at("/items/0/time").asText();
         String before = Instant.parse(time).minusSeconds(1).toString();
@@ -39,9 +43,7 @@ final class BrowseEndpointsTest {
         assertThat(read.body()).isEqualTo("1");
         assertThat(read.headers().firstValue("Metastore-Time"))
                 .contains(time + "; revision=" + revision);
-        // Other tests may have written before that second.
-        assertThat(REST.get("/kv/t/a?at=" + before).body())
-                .containsAnyOf("KEY_NOT_FOUND", "before the first write");
+        assertThat(REST.get("/kv/t/a?at=" + before).body()).contains("KEY_NOT_FOUND");
         assertThat(
                         data(REST.get("/api/v1/changes?prefix=t/&since=" + time))
                                 .findValuesAsText("time"))

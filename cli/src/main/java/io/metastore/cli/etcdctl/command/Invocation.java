@@ -32,6 +32,7 @@ public final class Invocation implements AutoCloseable {
     private final Output output;
     private @Nullable Credentials credentials;
     private @Nullable Client client;
+    private boolean reconnects;
 
     /**
      * @param program the name that the user has called
@@ -67,7 +68,12 @@ public final class Invocation implements AutoCloseable {
     /** The connection to the cluster. */
     public Client client() {
         if (client == null) {
-            client = Client.open(arguments, credentials());
+            try {
+                client = Client.open(arguments, credentials());
+            } catch (CommandFailure e) {
+                // A sign-in that fails is then one more lost connection.
+                throw reconnects && e.getCause() instanceof StatusRuntimeException lost ? lost : e;
+            }
         }
         return client;
     }
@@ -185,6 +191,7 @@ public final class Invocation implements AutoCloseable {
             throw failure;
         }
         disconnect();
+        reconnects = true;
         pause(RECONNECT_MILLIS);
     }
 

@@ -85,6 +85,12 @@ Keys get their leases back if these still exist. A key that somebody changes mea
         if (revision == 0 && backups != null) {
             return backups.withKeys(call, prefix, point, this::undo);
         }
+        if (backups != null) {
+            call.terminal()
+                    .note(
+                            "not using the backup, because the history of this cluster has revision %d. For keys of another cluster, see backup export."
+                                    .formatted(revision));
+        }
         history.noteDeletionsInSecond(revision);
         return undo(() -> history.keys(revision));
     }
@@ -93,6 +99,10 @@ Keys get their leases back if these still exist. A key that somebody changes mea
     private long inHistory(Point point) {
         Instant second = point.second();
         if (second == null) {
+            long current = history.probe(0);
+            if (point.revision() > current) {
+                return lacking("the cluster has only reached revision " + current);
+            }
             return history.probe(point.revision()) > 0
                     ? point.revision()
                     : lacking("revision %d has been compacted".formatted(point.revision()));
