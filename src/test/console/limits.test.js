@@ -127,7 +127,7 @@ test('a timeline and charts that cannot be read say so', async t => {
   const {page, open} = await openConsole(t);
   await answer(page, /\/api\/v1\/recent\//, 500, {code: 'INTERNAL', detail: 'it is broken'});
   await open('overview');
-  for (const name of ['Timeline', 'Activity']) {
+  for (const name of ['Events', 'Activity']) {
     await page.locator('section', {has: page.getByRole('heading', {name})}).getByText('it is broken').waitFor();
   }
 });

@@ -74,7 +74,7 @@ test('the timeline has the alarms and compactions of the cluster, and the backup
   await open('overview');
   await page.getByRole('button', {name: /^Show all \d+ events/}).click();
   for (const text of [`${follower.name} sent a backup.`, `The history before revision ${revision} was compacted.`]) {
-    await page.getByRole('list', {name: 'Timeline'}).getByText(text).waitFor();
+    await page.getByRole('list', {name: 'Events'}).getByText(text).waitFor();
   }
   await page.getByText('The alarm NOSPACE was raised.').first().waitFor();
 });

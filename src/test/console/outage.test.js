@@ -14,7 +14,7 @@ test('the console says what is left when members fail, and reads without a leade
   await page.getByRole('heading', {name: `${first.name} does not respond`}).waitFor();
   await page.getByText('If one more member fails, the cluster is unavailable.').waitFor();
   await page.getByRole('row', {name: first.name}).getByText(/^since .*\d:\d\d:\d\d/).waitFor();
-  const timeline = page.getByRole('list', {name: 'Timeline'});
+  const timeline = page.getByRole('list', {name: 'Events'});
   await timeline.getByText(`${first.name} stopped responding at`).waitFor();
   await timeline.getByText(new RegExp(`(${second.name}|${third.name}) became the leader`)).first().waitFor();
   await turnTo('maintenance');

@@ -182,7 +182,7 @@ export default {
   'overview.reclaimable': 'Reclaimable',
   'overview.diskFree': 'Free disk space',
 
-  'timeline.title': 'Timeline',
+  'timeline.title': 'Events',
   'timeline.event.leader': '{leader} became the leader, in term {term}.',
   'timeline.event.no-leader': 'There has been no leader since {since}.',
   'timeline.event.member-down': '{member} stopped responding at {since}.',

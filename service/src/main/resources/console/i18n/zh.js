@@ -175,7 +175,7 @@ export default {
   'overview.reclaimable': '可回收',
   'overview.diskFree': '可用磁盘空间',
 
-  'timeline.title': '时间线',
+  'timeline.title': '事件',
   'timeline.event.leader': '{leader} 成为领导者，任期为 {term}。',
   'timeline.event.no-leader': '自 {since} 起没有领导者。',
   'timeline.event.member-down': '{member} 于 {since} 停止响应。',
