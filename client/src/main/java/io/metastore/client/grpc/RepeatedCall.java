@@ -74,10 +74,12 @@ final class RepeatedCall<Q, A> extends ClientCall<Q, A> {
             count = wanted;
             ended = cancelled;
         }
-        if (ended == null) {
-            call.request(count);
-        } else {
+        if (ended != null) {
             call.cancel(ended.getDescription(), ended.getCause());
+        } else if (count > 0) {
+            // One that is repeated by another is asked only after it has begun. The library rejects
+            // 0.
+            call.request(count);
         }
     }
 
