@@ -11,7 +11,7 @@ public class LocationException extends ExplainedFailure {
     }
 
     /** A file of the location is missing or not as it was written. Trying again does not help. */
-    static final class Damage extends LocationException {
+    public static final class Damage extends LocationException {
         private static final long serialVersionUID = 1L;
 
         Damage(String file, String problem) {

@@ -229,8 +229,16 @@ class ContinuousBackupTest {
                     .contains(
                             "\"revision\":5,\"keys\":1,\"key\":\"k\",\"time\":\"2020-01-05T09:41:03Z\"",
                             "using the backup",
+                            "read back to 2020-01-05",
+                            "The plan lacks revisions",
                             "of another cluster")
                     .endsWith("1 key restored\nk\nat3\n");
+
+            Files.writeString(place().resolve(Location.segmentName(2)), "damaged");
+            assertThat(commands.run(List.of("undo", "k", "--backup=" + place())))
+                    .as("%s", out)
+                    .isZero();
+            assertThat(out.toString(UTF_8)).contains("its changes are not listed", "1 key written");
         }
     }
 

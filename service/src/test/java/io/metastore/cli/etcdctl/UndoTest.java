@@ -186,4 +186,29 @@ final class UndoTest {
         assertThat(run("settings list")).isOne();
         assertThat(script.err()).contains("there are: show, reload");
     }
+
+    @Test
+    void a_prefix_without_keys_is_named() {
+        ok("undo config/* --before 3 -y");
+        assertThat(script.err()).contains("no key begins with \"config/*\"");
+        ok("undo /config/ --before 4 -y");
+        assertThat(script.err()).isEqualTo("0 keys restored\n");
+    }
+
+    @Test
+    void a_user_can_name_several_members() {
+        for (String command :
+                List.of(
+                        "user add root:r",
+                        "role add root",
+                        "user grant-role root root",
+                        "del /config/a",
+                        "auth enable")) {
+            ok(command);
+        }
+        script = new EtcdctlRun(server.endpoint() + "," + server.endpoint()).asMetastore();
+
+        assertThat(ok("undo /config/ --before 4 -y --user root:r")).isEqualTo("+ /config/a\n");
+        assertThat(ok("get /config/a --user root:r")).isEqualTo("/config/a\n1\n");
+    }
 }

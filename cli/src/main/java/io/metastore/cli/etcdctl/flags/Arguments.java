@@ -205,7 +205,9 @@ public final class Arguments {
     public ByteString prefix() {
         String flag = Flag.PREFIX.name();
         var given =
-                words(count -> count <= (isGiven(flag) ? 0 : 1), "at most one prefix is allowed");
+                words(
+                        count -> count <= (isGiven(flag) ? 0 : 1),
+                        "at most one prefix is allowed; put quotes around a prefix or a time with spaces");
         return Numbers.bytes(given.isEmpty() ? text(flag) : given.get(0));
     }
 

@@ -41,6 +41,7 @@ final class Plan {
 
     private final Invocation call;
     private final KeyRange range;
+    private final ByteString prefix;
     private final Supplier<Iterator<KeyValue>> past;
     private final boolean onlyDeleted;
     private final Map<Long, Boolean> leases = new HashMap<>();
@@ -58,6 +59,7 @@ final class Plan {
             boolean onlyDeleted) {
         call.output().requireOneOf("simple", "json");
         this.call = call;
+        this.prefix = prefix;
         this.range = KeyRange.prefix(prefix);
         this.past = past;
         this.onlyDeleted = onlyDeleted;
@@ -81,6 +83,13 @@ final class Plan {
         }
         differences().forEachRemaining(this::show);
         boolean dry = call.arguments().isOn("dry-run");
+        if (count.equals(RestoreCount.NONE)
+                && !new KeyPages(call.client(), range, seen, false).hasNext()) {
+            call.terminal()
+                    .note(
+                            "no key begins with %s, neither now nor then; a prefix is no pattern, and a leading / counts"
+                                    .formatted(GoQuote.of(prefix)));
+        }
         if (dry || count.equals(RestoreCount.NONE)) {
             call.terminal().note(count.summary(dry));
             return ExitCodes.OK;

@@ -9,6 +9,7 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.etcdctl.flags.Terminal;
 import io.metastore.cli.etcdctl.kv.Point;
 import io.metastore.cli.etcdctl.undo.Backups;
 import io.metastore.cli.etcdctl.undo.LatestChanges;
@@ -19,6 +20,7 @@ import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.Tools;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
+import io.metastore.continuous.LocationException;
 import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
@@ -79,54 +81,63 @@ public final class UndoBackups implements Backups {
                 use(
                         call,
                         (catalog, context) -> {
-                            long left = SEGMENTS_PER_ROW * call.arguments().number("limit");
-                            SegmentHeader newest =
-                                    new PointSearch(catalog, call.arguments().number("timeline"))
-                                            .newest()
-                                            .chapter();
-                            if (newest.getPosition().getRevision() < upTo) {
-                                call.terminal()
-                                        .note(
-                                                "The backup ends at revision %d, so the changes from there to %d are not listed."
-                                                        .formatted(
-                                                                newest.getPosition().getRevision(),
-                                                                upTo));
-                            }
-                            long second = 0;
-                            for (long number = newest.getNumber();
-                                    number >= catalog.oldest() && !list.isFull();
-                                    number--) {
-                                Segment segment = catalog.location().segment(number);
-                                if (segment.header().getTimeline() != newest.getTimeline()) {
-                                    break;
-                                }
-                                second =
-                                        add(
-                                                segment,
-                                                second,
-                                                event ->
-                                                        event.getKv().getModRevision() <= upTo
-                                                                && event.getKv()
-                                                                        .getKey()
-                                                                        .startsWith(prefix),
-                                                list);
-                                // What the history has shown does not count.
-                                if (segment.header().getPosition().getRevision() <= upTo
-                                        && --left == 0) {
-                                    call.terminal()
-                                            .note(
-                                                    "The backup was read back to %s; a higher --limit reads further."
-                                                            .formatted(
-                                                                    Times.show(
-                                                                            Instant.ofEpochSecond(
-                                                                                    second),
-                                                                            ZoneId
-                                                                                    .systemDefault())));
-                                    break;
-                                }
-                            }
+                            read(
+                                    call,
+                                    catalog,
+                                    upTo,
+                                    event ->
+                                            event.getKv().getModRevision() <= upTo
+                                                    && event.getKv().getKey().startsWith(prefix),
+                                    list);
                             return ExitCodes.OK;
                         });
+    }
+
+    private static void read(
+            Invocation call,
+            Catalog catalog,
+            long upTo,
+            Predicate<Event> wanted,
+            LatestChanges list)
+            throws IOException {
+        Terminal terminal = call.terminal();
+        long left = SEGMENTS_PER_ROW * call.arguments().number("limit");
+        SegmentHeader newest =
+                new PointSearch(catalog, call.arguments().number("timeline")).newest().chapter();
+        long end = newest.getPosition().getRevision();
+        if (end < upTo) {
+            terminal.note(
+                    "The backup ends at revision %d, so the changes from there to %d are not listed."
+                            .formatted(end, upTo));
+        }
+        long second = 0;
+        for (long number = newest.getNumber();
+                number >= catalog.oldest() && left > 0 && !list.isFull();
+                number--) {
+            Segment segment;
+            try {
+                segment = catalog.location().segment(number);
+            } catch (LocationException.Damage e) {
+                terminal.note(e.getMessage() + "; its changes are not listed");
+                continue;
+            }
+            if (segment.header().getTimeline() != newest.getTimeline()) {
+                break;
+            }
+            second = add(segment, second, wanted, list);
+            // What the history has shown does not count.
+            left -= segment.header().getPosition().getRevision() <= upTo ? 1 : 0;
+        }
+        if (!list.isFull() && second > 0) {
+            terminal.note(
+                    "The backup was read back to %s, %s."
+                            .formatted(
+                                    Times.show(
+                                            Instant.ofEpochSecond(second), ZoneId.systemDefault()),
+                                    left == 0
+                                            ? "and a higher --limit reads further"
+                                            : "where it begins"));
+        }
     }
 
     /**
@@ -163,6 +174,14 @@ public final class UndoBackups implements Backups {
                 call,
                 (catalog, context) -> {
                     RestorePoint found = wanted.find(catalog, context.console());
+                    if (found.next() != null && found.next().getRevision() > found.revision()) {
+                        call.terminal()
+                                .alert(
+                                        "A backup knows times only to about a second. The plan lacks revisions %d to %d, which may be from just before that time. A revision is exact: undo without a time lists them."
+                                                .formatted(
+                                                        found.revision() + 1,
+                                                        found.next().getRevision()));
+                    }
                     long cluster =
                             call.client()
                                     .stub(ClusterGrpc::newBlockingStub)
