@@ -132,7 +132,11 @@ public final class LeaseStore {
             }
             count.decrementAndGet();
         }
-        if (after != null && byExpiry.add(after)) {
+        if (after != null) {
+            if (!byExpiry.add(after)) {
+                throw new IllegalStateException(
+                        after + " is new, but waits for its expiry already");
+            }
             count.incrementAndGet();
         }
     }

@@ -79,6 +79,12 @@ public final class Compactor {
             if (progress == null) {
                 return false;
             }
+            // Invariant: only versions that nobody can read any more are removed.
+            if (progress.target() > MetaRows.compact(snapshot)) {
+                throw new IllegalStateException(
+                        "compacting to revision %d, but %d can still be read"
+                                .formatted(progress.target(), MetaRows.compact(snapshot)));
+            }
             if (snapshot.get(Keyspace.META, MetaRows.COMPACTING) == null) {
                 hash = hasher == null ? null : hasher.compactionBegins(snapshot, progress.target());
             } else if (!progress.equals(hashed)) {

@@ -139,6 +139,9 @@ public final class WriteTxn implements ReadView {
 
     private KeyValue next(
             ByteString key, ByteString value, long lease, @Nullable KeyMetadata replaced) {
+        if (replaced != null) {
+            checkNotAhead(replaced.modRevision());
+        }
         return KeyValue.newBuilder()
                 .setKey(key)
                 .setCreateRevision(replaced == null ? main : replaced.createRevision())
@@ -237,6 +240,8 @@ public final class WriteTxn implements ReadView {
     }
 
     private void delete(KeyValue previous) {
+        checkNotAhead(previous.getModRevision());
+
         byte[] keyBytes = previous.getKey().toByteArray();
         // The key of the record refers to its whole row, including the value.
         ByteString key = UnsafeByteOperations.unsafeWrap(keyBytes);
@@ -248,6 +253,18 @@ public final class WriteTxn implements ReadView {
                 previous.getModRevision() == main
                         ? changes.after(EventType.DELETE, tombstone)
                         : new Change(EventType.DELETE, tombstone, previous));
+    }
+
+    /**
+     * Invariant: otherwise this revision has been used before, and its history would be
+     * overwritten.
+     */
+    private void checkNotAhead(long modRevision) {
+        if (modRevision > main || (modRevision == main && changes.isEmpty())) {
+            throw new IllegalStateException(
+                    "a key has revision %d, but the store is at %d"
+                            .formatted(modRevision, before.current()));
+        }
     }
 
     private void putHistory(byte[] key, byte[] historyKey, byte[] row) {

@@ -15,9 +15,11 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.row.KeyMetadata;
+import io.metastore.mvcc.row.MetaRows;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class WriteTxnTest {
@@ -246,5 +248,33 @@ final class WriteTxnTest {
         }
 
         assertThat(lookups).containsExactly("getMetadata", "get");
+    }
+
+    @Test
+    void a_revision_is_not_used_twice() {
+        fixture.put("a", "1");
+        try (WriteBatch batch = fixture.engine.begin()) {
+            MetaRows.put(batch, MetaRows.REVISION, 1);
+            batch.commit();
+        }
+
+        assertThatThrownBy(() -> fixture.put("a", "2"))
+                .hasMessage("a key has revision 2, but the store is at 1");
+        assertThatThrownBy(() -> fixture.delete("a")).isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
+    void no_readable_version_is_removed() {
+        IntStream.range(0, 5).forEach(i -> fixture.put("a", "1"));
+        fixture.compact(6);
+        var compactor = new Compactor(fixture.store, 1);
+        assertThat(compactor.step()).isTrue();
+        try (WriteBatch batch = fixture.engine.begin()) {
+            MetaRows.put(batch, MetaRows.COMPACT, 3);
+            batch.commit();
+        }
+
+        assertThatThrownBy(compactor::step)
+                .hasMessage("compacting to revision 6, but 3 can still be read");
     }
 }
