@@ -229,6 +229,7 @@ final class ArchitectureTest {
                             "io.metastore.log..",
                             "io.metastore.tls..",
                             "io.metastore.tracing..",
+                            "io.metastore.metrics..",
                             "io.metastore.datadir..")
                     .should()
                     .dependOnClassesThat()
@@ -342,6 +343,7 @@ final class ArchitectureTest {
                                             resideOutsideOfPackages(
                                                     "io.metastore.s3..",
                                                     "io.metastore.disk..",
+                                                    "io.metastore.jdk..",
                                                     "io.metastore.text..",
                                                     "io.metastore.tls..")));
 
@@ -393,6 +395,7 @@ final class ArchitectureTest {
                                             resideOutsideOfPackages(
                                                     "io.metastore.tls..",
                                                     "io.metastore.log..",
+                                                    "io.metastore.jdk..",
                                                     "io.metastore.disk..")));
 
     @ArchTest
@@ -459,6 +462,8 @@ final class ArchitectureTest {
                     .definedBy("io.metastore.node.kv")
                     .layer("membership")
                     .definedBy("io.metastore.node.membership")
+                    .layer("repair")
+                    .definedBy("io.metastore.node.repair")
                     .layer("admission")
                     .definedBy("io.metastore.node.admission")
                     .layer("state")
@@ -498,7 +503,10 @@ final class ArchitectureTest {
                     .whereLayer("kv")
                     .mayOnlyBeAccessedByLayers("node", "browse", "lock", "raftkv")
                     .whereLayer("membership")
-                    .mayOnlyBeAccessedByLayers("node", "maintenance", "raftkv", "remote", "top")
+                    .mayOnlyBeAccessedByLayers(
+                            "node", "maintenance", "raftkv", "remote", "repair", "top")
+                    .whereLayer("repair")
+                    .mayOnlyBeAccessedByLayers("node")
                     .whereLayer("admission")
                     .mayOnlyBeAccessedByLayers("node", "kv", "lease", "maintenance")
                     .whereLayer("state")
@@ -527,9 +535,11 @@ final class ArchitectureTest {
                             "maintenance",
                             "membership",
                             "remote",
+                            "repair",
                             "state")
                     .whereLayer("disk")
-                    .mayOnlyBeAccessedByLayers("node", "admission", "maintenance", "replication");
+                    .mayOnlyBeAccessedByLayers(
+                            "node", "admission", "maintenance", "repair", "replication");
 
     /** Whole folders, such as {@code node} with all its packages. */
     @ArchTest

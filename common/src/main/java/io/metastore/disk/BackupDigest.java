@@ -1,8 +1,8 @@
 package io.metastore.disk;
 
+import io.metastore.jdk.Digests;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -18,7 +18,7 @@ public final class BackupDigest {
     /** The size of a database is a multiple of this, so any remainder is the digest. */
     private static final int SECTOR_BYTES = 512;
 
-    private final MessageDigest digest = begin();
+    private final MessageDigest digest = Digests.sha256();
 
     /** The last bytes so far. They are the digest if no more bytes follow. */
     private byte[] end = {};
@@ -28,15 +28,6 @@ public final class BackupDigest {
     /** Whether a file of this size ends with a digest. */
     public static boolean isBehind(long fileBytes) {
         return fileBytes > BYTES && fileBytes % SECTOR_BYTES == BYTES;
-    }
-
-    /** Creates the message digest for a database. */
-    public static MessageDigest begin() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 
     /** Adds the remaining bytes of the buffer. */

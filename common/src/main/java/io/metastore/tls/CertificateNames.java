@@ -46,7 +46,7 @@ public final class CertificateNames {
     }
 
     /** The common name of the subject, the last one if there are several, or an empty text. */
-    static String commonName(X509Certificate certificate) {
+    public static String commonName(X509Certificate certificate) {
         String name = "";
         try {
             for (Rdn part :
@@ -63,7 +63,7 @@ public final class CertificateNames {
     }
 
     /** Whether the certificate was issued for a host name or IP address. Ignores common names. */
-    static boolean isFor(X509Certificate certificate, String host) {
+    public static boolean isFor(X509Certificate certificate, String host) {
         byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
         return alternativeNames(certificate).stream()
                 .anyMatch(name -> address == null ? isHost(name, host) : isAddress(name, address));
@@ -80,7 +80,7 @@ public final class CertificateNames {
     }
 
     /** All host names and IP addresses that the certificate was issued for. */
-    static List<String> hosts(X509Certificate certificate) {
+    public static List<String> hosts(X509Certificate certificate) {
         return alternativeNames(certificate).stream()
                 .filter(name -> name.get(0).equals(DNS_NAME) || name.get(0).equals(IP_ADDRESS))
                 .map(name -> (String) name.get(1))

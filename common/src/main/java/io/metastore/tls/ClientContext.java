@@ -17,7 +17,7 @@ public final class ClientContext {
     private ClientContext() {}
 
     /**
-     * Reads the files once. For programs that end soon; members use {@link Certificates}.
+     * Reads the files once. For programs that end soon; members read them again.
      *
      * @param identity what the client presents; nothing if empty
      * @throws UnusableCertificateException naming the file that cannot be used
@@ -32,7 +32,7 @@ public final class ClientContext {
                 PeerTrust.of(trust, contents));
     }
 
-    static SslContextBuilder builder(@Nullable Identity identity, PeerTrust trust) {
+    public static SslContextBuilder builder(@Nullable Identity identity, PeerTrust trust) {
         SslContextBuilder builder =
                 SslContextBuilder.forClient().sslProvider(SslProvider.JDK).trustManager(trust);
         return identity == null ? builder : builder.keyManager(identity.keyManager());

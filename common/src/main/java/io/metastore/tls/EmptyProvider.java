@@ -8,7 +8,7 @@ import java.security.Security;
  * with TLS and uses nothing of it, which takes half a second of each command. It does without if
  * there is already one of this name.
  */
-final class EmptyProvider extends Provider {
+public final class EmptyProvider extends Provider {
     private static final long serialVersionUID = 1;
 
     private EmptyProvider() {
@@ -16,7 +16,7 @@ final class EmptyProvider extends Provider {
     }
 
     /** Has no effect if there is a provider of this name. */
-    static void install() {
+    public static void install() {
         Security.addProvider(new EmptyProvider());
     }
 }

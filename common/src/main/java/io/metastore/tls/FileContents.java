@@ -15,15 +15,15 @@ import java.util.Map;
  *
  * @param failure why a file cannot be read; empty if all could
  */
-record FileContents(Map<Path, ByteBuffer> contents, String failure) {
+public record FileContents(Map<Path, ByteBuffer> contents, String failure) {
     /** More than any list of authorities needs; protects the heap from a wrong path. */
     private static final long FILE_BYTES_MAX = 64L * 1024 * 1024;
 
-    FileContents {
+    public FileContents {
         contents = Map.copyOf(contents);
     }
 
-    static FileContents read(Collection<Path> files) {
+    public static FileContents read(Collection<Path> files) {
         Map<Path, ByteBuffer> contents = new HashMap<>();
         for (Path file : files) {
             try {

@@ -42,7 +42,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     /**
      * @throws UnusableCertificateException if the key does not belong to the certificate
      */
-    static Identity of(KeyFiles files, FileContents contents) {
+    public static Identity of(KeyFiles files, FileContents contents) {
         var certificate = PemFile.parse(files.certificate(), contents.of(files.certificate()));
         var key = PemFile.parse(files.key(), contents.of(files.key()));
         var identity = new Identity(key.key(), certificate.certificates());
@@ -58,7 +58,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
      * Java's own choice of when to present it. The store of this type does not spend a tenth of a
      * second on encrypting a key that is already in memory.
      */
-    KeyManager keyManager() {
+    public KeyManager keyManager() {
         try {
             KeyStore store = KeyStore.getInstance("JKS");
             store.load(null, null);
@@ -94,7 +94,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     }
 
     /** When the first certificate of the chain expires. */
-    Instant expiry() {
+    public Instant expiry() {
         return chain.stream()
                 .map(certificate -> certificate.getNotAfter().toInstant())
                 .min(Comparator.naturalOrder())
@@ -102,7 +102,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
     }
 
     /** When the last certificate of the chain becomes valid. */
-    Instant start() {
+    public Instant start() {
         return chain.stream()
                 .map(certificate -> certificate.getNotBefore().toInstant())
                 .max(Comparator.naturalOrder())

@@ -15,7 +15,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * Verifies the certificates of the other side: issued by a trusted authority for this side of a
  * connection, not revoked, and with an allowed name. Any thread.
  */
-final class PeerTrust extends X509ExtendedTrustManager {
+public final class PeerTrust extends X509ExtendedTrustManager {
     private final Authorities authorities;
     private final List<X509CRL> revocations;
     private final AllowedNames names;
@@ -28,7 +28,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
         this.anyServer = settings.anyServer();
     }
 
-    static PeerTrust of(TrustSettings settings, FileContents contents) {
+    public static PeerTrust of(TrustSettings settings, FileContents contents) {
         Authorities authorities =
                 settings.authorities()
                         .map(file -> PemFile.parse(file, contents.of(file)).certificates())

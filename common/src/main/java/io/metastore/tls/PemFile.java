@@ -81,7 +81,7 @@ public record PemFile(Path path, List<Object> objects) {
     }
 
     /** The first private key: in PKCS#8, PKCS#1 or SEC 1. */
-    PrivateKey key() {
+    public PrivateKey key() {
         for (Object section : objects) {
             if (section instanceof PEMEncryptedKeyPair
                     || section instanceof PKCS8EncryptedPrivateKeyInfo) {
@@ -107,7 +107,7 @@ public record PemFile(Path path, List<Object> objects) {
     }
 
     /** Revocation lists in PEM or, as etcd expects them, in DER format. */
-    static List<X509CRL> revocations(Path path, byte[] content) {
+    public static List<X509CRL> revocations(Path path, byte[] content) {
         boolean binary = content.length > 0 && content[0] == DER_SEQUENCE;
         byte[] encoded = binary ? content : revocationSections(path, content);
         try {

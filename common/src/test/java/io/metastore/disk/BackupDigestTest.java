@@ -2,6 +2,7 @@ package io.metastore.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.jdk.Digests;
 import java.nio.ByteBuffer;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +28,7 @@ final class BackupDigestTest {
         new Random(7).nextBytes(database);
         return ByteBuffer.allocate(DATABASE_BYTES + BackupDigest.BYTES)
                 .put(database)
-                .put(BackupDigest.begin().digest(database))
+                .put(Digests.sha256().digest(database))
                 .array();
     }
 

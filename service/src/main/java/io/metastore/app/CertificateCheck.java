@@ -2,7 +2,7 @@ package io.metastore.app;
 
 import io.metastore.http.health.CheckResult;
 import io.metastore.http.health.NodeCheck;
-import io.metastore.tls.Certificates;
+import io.metastore.tls.member.Certificates;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

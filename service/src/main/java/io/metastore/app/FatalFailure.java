@@ -1,5 +1,6 @@
 package io.metastore.app;
 
+import io.metastore.jdk.Threads;
 import io.metastore.node.membership.MemberRemovedException;
 import io.quarkus.runtime.Quarkus;
 import java.util.concurrent.atomic.AtomicReference;
@@ -35,9 +36,7 @@ final class FatalFailure {
         } else {
             LOG.fatal("this member cannot continue and is stopping: " + cause.getMessage(), cause);
         }
-        Thread watchdog = new Thread(FatalFailure::haltLater, "metastore-halt");
-        watchdog.setDaemon(true);
-        watchdog.start();
+        Threads.start("metastore-halt", FatalFailure::haltLater);
         Quarkus.asyncExit(EXIT_CODE);
     }
 

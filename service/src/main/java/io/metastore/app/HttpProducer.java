@@ -33,14 +33,9 @@ import io.metastore.http.health.HealthRoutes;
 import io.metastore.http.health.NodeChecks;
 import io.metastore.http.health.NodeProbe;
 import io.metastore.message.MessageWork;
+import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
-import io.metastore.node.health.MemberHealth;
-import io.metastore.node.kv.KvService;
-import io.metastore.node.kv.MessageMemory;
-import io.metastore.node.maintenance.MaintenanceService;
-import io.metastore.node.replication.Leadership;
-import io.metastore.node.standby.StandbyService;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
 import io.quarkus.grpc.GlobalInterceptor;
 import io.quarkus.vertx.http.runtime.VertxHttpRecorder;
@@ -64,29 +59,32 @@ final class HttpProducer {
 
     @Produces
     @Singleton
-    ClientConnections connections(NodeConfig config, Provider<MessageMemory> messages) {
+    ClientConnections connections(NodeConfig config, Provider<Node> node, Meters meters) {
         var silence =
                 new SilenceLimits(
                         config.values().millis("grpc-keepalive-interval"),
                         config.values().millis("grpc-keepalive-timeout"));
         var clients =
                 new ClientConnections(
-                        config.connections(), silence, messages::get, System::nanoTime);
+                        config.connections(),
+                        silence,
+                        () -> node.get().messages(),
+                        System::nanoTime);
+        clients.measure(meters);
         ConnectionExtension.serve(clients, address -> !config.urls().isForPeers(address));
         return clients;
     }
 
     @Produces
     @Singleton
-    NodeProbe probe(
-            KvService kv,
-            MaintenanceService maintenance,
-            Leadership leadership,
-            ClientConnections clients,
-            Callers callers,
-            MemberHealth health) {
+    NodeProbe probe(Node node, ClientConnections clients) {
         return new KvProbe(
-                kv, maintenance, leadership, clients::areLeaving, callers.gate(), health);
+                node.tenant().kv(),
+                node.services().maintenance(),
+                node.leadership(),
+                clients::areLeaving,
+                node.tenant().callers().gate(),
+                node.health());
     }
 
     @Produces
@@ -147,20 +145,16 @@ final class HttpProducer {
     @Produces
     @Singleton
     @GlobalInterceptor
-    CallRules callRules(
-            Leadership leadership,
-            Callers callers,
-            CertificateUsers users,
-            StandbyService standby,
-            MemberHealth health) {
+    CallRules callRules(Node node, CertificateUsers users) {
+        Callers callers = node.tenant().callers();
         // A member that is left behind may not even learn that the leader has changed.
         var rules =
                 new CallRules(
-                        () -> leadership.isKnown() && !health.isLeftBehind(),
+                        () -> node.leadership().isKnown() && !node.health().isLeftBehind(),
                         callers::wantOrigins,
                         users,
                         callers.gate()::standby);
-        standby.status().onStandby(rules::demoted);
+        node.tenant().standby().status().onStandby(rules::demoted);
         return rules;
     }
 
@@ -185,21 +179,18 @@ final class HttpProducer {
 
     @Produces
     @Singleton
-    MessageWork messageWork(Provider<MessageMemory> messages) {
-        return new MessageWork(() -> messages.get().open());
+    MessageWork messageWork(Provider<Node> node) {
+        return new MessageWork(() -> node.get().messages().open());
     }
 
     @Produces
     @Singleton
     GatewayHandler gateway(
-            NodeConfig config,
-            GatewayMethods methods,
-            Provider<MessageMemory> messages,
-            MessageWork work) {
+            NodeConfig config, GatewayMethods methods, Provider<Node> node, MessageWork work) {
         return new GatewayHandler(
                 methods,
                 GatewayLimits.ofRequestBytesMax(config.values().count("max-request-bytes")),
-                () -> messages.get().open(),
+                () -> node.get().messages().open(),
                 work);
     }
 

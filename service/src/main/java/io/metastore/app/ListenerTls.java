@@ -1,8 +1,8 @@
 package io.metastore.app;
 
 import io.metastore.app.metrics.HandshakeMetrics;
-import io.metastore.tls.Certificates;
-import io.metastore.tls.HandshakeThreads;
+import io.metastore.tls.member.Certificates;
+import io.metastore.tls.member.HandshakeThreads;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.handler.ssl.SslContext;
 import io.vertx.core.Vertx;

@@ -1,12 +1,14 @@
 package io.metastore.app;
 
 import io.metastore.app.config.NodeConfig;
-import io.metastore.tls.Certificates;
-import io.metastore.tls.TlsSettings;
+import io.metastore.metrics.Meters;
 import io.metastore.tls.issue.SelfSignedCertificate;
+import io.metastore.tls.member.Certificates;
+import io.metastore.tls.member.TlsSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,28 @@ record MemberCertificates(Optional<Certificates> clients, Optional<Certificates>
 
     private static Optional<Certificates> open(String use, TlsSettings settings) {
         return settings.areOn() ? Optional.of(Certificates.open(use, settings)) : Optional.empty();
+    }
+
+    void measure(Meters meters, Clock clock) {
+        byUse().forEach(
+                        (use, current) -> {
+                            meters.gauge(
+                                    "metastore_certificate_days_left",
+                                    "Days until the certificate in use expires; negative if it has.",
+                                    () ->
+                                            Duration.between(
+                                                            clock.instant(),
+                                                            current.state().expiry())
+                                                    .toDays(),
+                                    "use",
+                                    use);
+                            meters.flag(
+                                    "metastore_certificate_problem",
+                                    "Whether the certificate in use has expired, or a new one is unusable.",
+                                    () -> !current.state().problem().isEmpty(),
+                                    "use",
+                                    use);
+                        });
     }
 
     /** All certificates in use, by {@code clients} and {@code peers}. */

@@ -10,7 +10,7 @@ import io.metastore.node.membership.MemberRemovedException;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.BootstrapClient;
 import io.metastore.raft.jraft.network.StoredPeers;
-import io.metastore.tls.Certificates;
+import io.metastore.tls.member.Certificates;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

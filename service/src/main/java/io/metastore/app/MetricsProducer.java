@@ -1,24 +1,14 @@
 package io.metastore.app;
 
-import io.metastore.app.metrics.AccessMetrics;
-import io.metastore.app.metrics.BrowseMetrics;
-import io.metastore.app.metrics.ConnectionMetrics;
 import io.metastore.app.metrics.ConsensusMetrics;
 import io.metastore.app.metrics.FigureSampler;
-import io.metastore.app.metrics.LockMetrics;
 import io.metastore.app.metrics.NodeCollector;
 import io.metastore.app.metrics.NodeHistograms;
-import io.metastore.app.metrics.NodeMetrics;
 import io.metastore.app.metrics.ProcessVitals;
-import io.metastore.app.metrics.SpaceMetrics;
-import io.metastore.app.metrics.StandbyMetrics;
+import io.metastore.app.metrics.RegistryMeters;
 import io.metastore.connection.ClientConnections;
-import io.metastore.log.AuditLog;
+import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
-import io.metastore.node.browse.BrowseService;
-import io.metastore.node.kv.RepeatableWrites;
-import io.metastore.node.top.SpaceService;
-import io.metastore.node.top.TopService;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.event.Observes;
@@ -41,18 +31,13 @@ final class MetricsProducer {
         return new ConsensusMetrics(registry, histograms);
     }
 
-    /** Registers the metrics of the node, which no other bean requests. */
-    void start(
-            @Observes StartupEvent event,
-            NodeMetrics metrics,
-            SpaceMetrics space,
-            ConnectionMetrics connections,
-            LockMetrics locks,
-            StandbyMetrics standby,
-            AccessMetrics access,
-            BrowseMetrics browsing,
-            PrometheusMeterRegistry registry,
-            Node node) {
+    @Produces
+    @Singleton
+    Meters meters(PrometheusMeterRegistry registry) {
+        return new RegistryMeters(registry);
+    }
+
+    void start(@Observes StartupEvent event, PrometheusMeterRegistry registry, Node node) {
         new NodeCollector(
                         node.identity().memberId(),
                         node.stats().times(),
@@ -73,53 +58,5 @@ final class MetricsProducer {
                                 node.services()
                                         .recent()
                                         .start(new FigureSampler(node, histograms, clients::open)));
-    }
-
-    @Produces
-    @Singleton
-    ConnectionMetrics connectionMetrics(
-            PrometheusMeterRegistry registry, ClientConnections clients) {
-        return new ConnectionMetrics(registry, clients);
-    }
-
-    @Produces
-    @Singleton
-    SpaceMetrics spaceMetrics(PrometheusMeterRegistry registry, Node node) {
-        return new SpaceMetrics(registry, node);
-    }
-
-    @Produces
-    @Singleton
-    LockMetrics lockMetrics(PrometheusMeterRegistry registry, Node node) {
-        return new LockMetrics(registry, node.lockWaiters());
-    }
-
-    @Produces
-    @Singleton
-    StandbyMetrics standbyMetrics(PrometheusMeterRegistry registry, Node node) {
-        return new StandbyMetrics(registry, node.services().standby().status());
-    }
-
-    @Produces
-    @Singleton
-    AccessMetrics accessMetrics(PrometheusMeterRegistry registry, Node node, AuditLog auditLog) {
-        return new AccessMetrics(registry, node, auditLog);
-    }
-
-    @Produces
-    @Singleton
-    BrowseMetrics browseMetrics(
-            PrometheusMeterRegistry registry,
-            BrowseService browsing,
-            RepeatableWrites writes,
-            TopService top,
-            SpaceService space) {
-        return new BrowseMetrics(registry, browsing, writes, top, space);
-    }
-
-    @Produces
-    @Singleton
-    NodeMetrics nodeMetrics(PrometheusMeterRegistry registry, Node node) {
-        return new NodeMetrics(registry, node);
     }
 }

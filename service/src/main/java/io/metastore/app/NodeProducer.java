@@ -5,7 +5,6 @@ import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.SettingException;
 import io.metastore.app.config.UrlList;
 import io.metastore.app.metrics.ConsensusMetrics;
-import io.metastore.app.metrics.NodeHistograms;
 import io.metastore.app.stop.OrderlyStop;
 import io.metastore.connection.ClientConnections;
 import io.metastore.datadir.ClusterFile;
@@ -20,9 +19,10 @@ import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.level.Level;
 import io.metastore.log.AuditLog;
+import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
 import io.metastore.node.NodeSettings;
-import io.metastore.node.runtime.NodeDurations;
+import io.metastore.node.Tenant;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerLimits;
@@ -62,7 +62,7 @@ final class NodeProducer {
             NodeConfig config,
             NodeSettings settings,
             MemberCertificates certificates,
-            NodeHistograms histograms,
+            Meters meters,
             ConsensusMetrics measured,
             AuditLog auditLog) {
         var level = new DirectoryLevel(new ClusterFile(config.member().walDirectory()));
@@ -76,15 +76,21 @@ final class NodeProducer {
                                 measured),
                         NodeEnvironment.ofThisMachine(
                                 settings.requests().waitingSearchesMax(),
-                                new NodeDurations(
-                                        histograms.backendCommit(),
-                                        histograms.snapshotSave(),
-                                        histograms.backendDefragment(),
-                                        histograms.hash(),
-                                        histograms.hashRevision()),
+                                meters,
                                 new LoggedEvents(config, auditLog, level)));
         node.ready().thenRunAsync(forcedNewCluster(config)::done);
+        meters.counter(
+                "metastore_audit_lines_dropped_total",
+                "Number of lines missing in the audit log because the disk was too slow or failed.",
+                auditLog::dropped);
+
         return node;
+    }
+
+    @Produces
+    @Singleton
+    Tenant tenant(Node node) {
+        return node.tenant();
     }
 
     @Produces

@@ -3,15 +3,15 @@ package io.metastore.app;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.SettingException;
-import io.metastore.app.metrics.ReloadMetrics;
 import io.metastore.app.reload.LogLevel;
 import io.metastore.app.reload.Reloads;
 import io.metastore.connection.ClientConnections;
+import io.metastore.jdk.Threads;
 import io.metastore.log.LogOutputs;
+import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
 import io.metastore.node.SettingsChange;
 import io.metastore.node.settings.SettingsService;
-import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -29,15 +29,14 @@ final class ReloadProducer {
 
     @Produces
     @Singleton
-    Reloads reloads(
-            CurrentConfig current, Node node, ClientConnections clients, MeterRegistry registry) {
+    Reloads reloads(CurrentConfig current, Node node, ClientConnections clients, Meters meters) {
         current.follow(config -> clients.setLimits(config.connections()));
         current.follow(
                 config ->
                         SettingsChange.apply(
                                 node, NodeSettingsMapping.from(config, node.identity(), false)));
         // The thread starts with its first task, so most members never have it.
-        var thread = new ScheduledThreadPoolExecutor(1, ReloadProducer::daemon);
+        var thread = new ScheduledThreadPoolExecutor(1, Threads.named("metastore-reload"));
         thread.setRemoveOnCancelPolicy(true);
         var reloads =
                 new Reloads(
@@ -48,16 +47,12 @@ final class ReloadProducer {
                                 LogOutputs::setLevel,
                                 line -> node.membership().timeline().keep(line),
                                 thread),
-                        next -> reviewQuota(current.get(), next, node.space().stateBytes()),
+                        next ->
+                                reviewQuota(
+                                        current.get(), next, node.tenant().guards().stateBytes()),
                         thread);
-        ReloadMetrics.register(registry, reloads::hasSucceeded, reloads::needingRestart);
+        reloads.measure(meters);
         return reloads;
-    }
-
-    private static Thread daemon(Runnable task) {
-        var thread = new Thread(task, "metastore-reload");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** A lost digit must not stop the writes of the whole cluster. */

@@ -8,7 +8,6 @@ import io.metastore.app.metrics.HttpMetrics;
 import io.metastore.app.metrics.NodeHistograms;
 import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
-import io.metastore.node.access.Callers;
 import io.metastore.rest.RestRoutes;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.Handover;
@@ -34,7 +33,6 @@ final class RestProducer {
     @Singleton
     RestRoutes routes(
             Node node,
-            Callers callers,
             CurrentConfig config,
             RestSettings settings,
             HttpMetrics metrics,
@@ -52,7 +50,7 @@ final class RestProducer {
         if (tracing.isOn()) {
             observers.add(new RequestSpans(tracing));
         }
-        return new RestRoutes(node, callers, observers, settings, work);
+        return new RestRoutes(node, node.tenant().callers(), observers, settings, work);
     }
 
     /** For the parameters of resources. */

@@ -11,12 +11,13 @@ import io.metastore.engine.CorruptSnapshotException;
 import io.metastore.engine.EngineException;
 import io.metastore.level.Level;
 import io.metastore.member.Identity;
-import io.metastore.node.RepairRequests;
 import io.metastore.node.disk.DataDisks;
 import io.metastore.node.disk.DirectoryFigures;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.membership.MemberRemovedException;
-import io.metastore.node.membership.RepairInquiry;
+import io.metastore.node.membership.PeerRequestSender;
+import io.metastore.node.repair.RepairInquiry;
+import io.metastore.node.repair.RepairRequests;
 import io.metastore.peer.RepairResponse;
 import io.metastore.peer.RepairResponse.Verdict;
 import io.metastore.raft.CorruptLogException;
@@ -141,7 +142,7 @@ public final class StoppedRepair {
                                             calls,
                                             peer,
                                             request,
-                                            RepairInquiry.RESPONSE_MILLIS_MAX),
+                                            PeerRequestSender.REPAIR_MILLIS_MAX),
                             line -> line.to(LOG),
                             System::nanoTime);
             if (!inquiry.isPossible()) {

@@ -2,9 +2,8 @@ package io.metastore.auth;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.authpb.User;
+import io.metastore.jdk.Digests;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
 /**
@@ -31,11 +30,8 @@ public record Account(User user, long credential, Rights rights) {
         if (hash.isEmpty()) {
             return 0;
         }
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(hash.toByteArray());
-            return Math.max(1, ByteBuffer.wrap(digest).getLong() & Long.MAX_VALUE);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+
+        byte[] digest = Digests.sha256().digest(hash.toByteArray());
+        return Math.max(1, ByteBuffer.wrap(digest).getLong() & Long.MAX_VALUE);
     }
 }

@@ -1,6 +1,6 @@
 package io.metastore.backup;
 
-import io.metastore.disk.BackupDigest;
+import io.metastore.jdk.Digests;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
@@ -9,7 +9,7 @@ import java.security.MessageDigest;
 /** Passes bytes on to another channel and computes their digest. */
 final class DigestingChannel implements WritableByteChannel {
     private final WritableByteChannel target;
-    private final MessageDigest digest = BackupDigest.begin();
+    private final MessageDigest digest = Digests.sha256();
 
     DigestingChannel(WritableByteChannel target) {
         this.target = target;

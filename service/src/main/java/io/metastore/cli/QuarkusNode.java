@@ -7,12 +7,13 @@ import io.metastore.app.config.SettingException;
 import io.metastore.app.reload.ReloadSignal;
 import io.metastore.app.start.StartChecks;
 import io.metastore.cli.tool.ExitCode;
-import io.metastore.disk.UnpackedLibrary;
+import io.metastore.disk.library.UnpackedLibrary;
 import io.metastore.log.LogOutputs;
 import io.metastore.log.LogSettings;
-import io.metastore.tls.RejectionLog;
+import io.metastore.log.Occasional;
 import io.quarkus.runtime.LaunchMode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jboss.logging.Logger;
@@ -59,7 +60,8 @@ final class QuarkusNode implements NodeRunner {
     private static void writeLog(LogSettings settings) {
         try {
             LogOutputs.install(settings);
-            LogOutputs.paceRequests(() -> new RejectionLog(System::nanoTime)::takeTurn);
+            LogOutputs.paceRequests(
+                    () -> new Occasional(Duration.ofSeconds(10), System::nanoTime)::takeTurn);
         } catch (IOException e) {
             throw new SettingException("log-outputs: cannot write to " + e.getMessage());
         }

@@ -1,6 +1,6 @@
 package io.metastore.connection;
 
-import io.metastore.tls.ClientTurns;
+import io.metastore.tls.member.ClientTurns;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;

@@ -1,17 +1,19 @@
 package io.metastore.connection;
 
 import io.metastore.log.LogLine;
+import io.metastore.log.Occasional;
+import io.metastore.metrics.Meters;
 import io.metastore.node.kv.MessageMemory;
 import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -25,7 +27,7 @@ public final class ClientConnections {
     private static final Logger LOG = Logger.getLogger(ClientConnections.class);
 
     /** A client decides how often it meets a limit, so each limit is logged once in this time. */
-    private static final long LOG_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final Duration LOG_PAUSE = Duration.ofMinutes(1);
 
     final ChannelGroup listeners = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
@@ -40,7 +42,7 @@ public final class ClientConnections {
 
     private volatile ConnectionLimits limits;
     private final Map<ClientLimit, Long> refusals = new EnumMap<>(ClientLimit.class);
-    private final Map<ClientLimit, Long> loggedNanos = new EnumMap<>(ClientLimit.class);
+    private final Map<ClientLimit, Occasional> lines = new EnumMap<>(ClientLimit.class);
     private volatile boolean leaving;
 
     /**
@@ -55,6 +57,22 @@ public final class ClientConnections {
         this.silence = silence;
         this.memory = memory;
         this.nanoTime = nanoTime;
+    }
+
+    public void measure(Meters meters) {
+        meters.gauge("metastore_client_connections", "Open connections of clients.", this::open);
+        meters.gauge(
+                "metastore_client_calls",
+                "Calls in progress over HTTP/2, including streams.",
+                this::openCalls);
+        for (ClientLimit limit : ClientLimit.values()) {
+            meters.counter(
+                    "metastore_client_refusals_total",
+                    "Number of connections and calls refused or ended because of a limit.",
+                    () -> refusals(limit),
+                    "limit",
+                    limit.title());
+        }
     }
 
     ConnectionLimits limits() {
@@ -83,9 +101,7 @@ public final class ClientConnections {
     /** Counts that a client met a limit, and logs it. */
     synchronized void refused(ClientLimit limit, Channel client) {
         long times = refusals.merge(limit, 1L, Long::sum);
-        long now = nanoTime.getAsLong();
-        if (times == 1 || now - loggedNanos.getOrDefault(limit, now) >= LOG_PAUSE_NANOS) {
-            loggedNanos.put(limit, now);
+        if (lines.computeIfAbsent(limit, first -> new Occasional(LOG_PAUSE, nanoTime)).takeTurn()) {
             LogLine.warn(limit.consequence())
                     .detail("limit", limit.title())
                     .detail("client", String.valueOf(client.remoteAddress()))

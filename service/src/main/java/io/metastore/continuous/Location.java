@@ -7,6 +7,7 @@ import io.metastore.disk.BackupDigest;
 import io.metastore.disk.PrivateFiles;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
+import io.metastore.jdk.Digests;
 import io.metastore.text.ExplainedFailure;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -20,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -214,7 +214,7 @@ public final class Location {
         return names;
     }
 
-    static String segmentName(long number) {
+    public static String segmentName(long number) {
         return SEGMENTS + "/" + digits(number);
     }
 
@@ -239,7 +239,7 @@ public final class Location {
     byte[] encode(SegmentHeader header, ByteArrayOutputStream body) throws IOException {
         // With room for what encryption adds, so that the buffer need not double.
         var file = new ByteArrayOutputStream(body.size() + body.size() / 1000 + 1024);
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         seal(
                 segmentName(header.getNumber()),
                 new DigestOutputStream(file, digest),
@@ -271,7 +271,7 @@ public final class Location {
             return null;
         }
         int length = file.length - SHA256_BYTES;
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         digest.update(file, 0, Math.max(0, length));
         if (length <= 0 || !ByteString.copyFrom(digest.digest()).equals(checksum(file))) {
             throw damage(name, CHANGED);
@@ -415,14 +415,6 @@ public final class Location {
     private static byte @Nullable [] read(Shelf shelf, String name) throws IOException {
         try (InputStream in = shelf.open(name)) {
             return in == null ? null : in.readAllBytes();
-        }
-    }
-
-    public static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.metastore.continuous;
 
 import io.metastore.feed.Changes;
+import io.metastore.jdk.Threads;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -38,9 +39,7 @@ final class ReadAhead implements AutoCloseable {
 
     private FutureTask<Unpacked> start(long wanted) {
         var task = new FutureTask<>(() -> read(wanted));
-        var thread = new Thread(task, "backup-read-ahead");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start("backup-read-ahead", task);
         return task;
     }
 

@@ -13,7 +13,7 @@ import io.metastore.backup.StateSource;
 import io.metastore.continuous.LocationException.Damage;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.disk.PrivateFiles;
-import io.metastore.disk.UnpackedLibrary;
+import io.metastore.disk.library.UnpackedLibrary;
 import io.metastore.engine.Engine;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.rocksdb.RocksDbEngine;

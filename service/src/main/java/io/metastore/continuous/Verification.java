@@ -6,6 +6,7 @@ import io.metastore.backup.RestoreOptions;
 import io.metastore.engine.Engine;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
+import io.metastore.jdk.Digests;
 import io.metastore.mvcc.MvccStore;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ public final class Verification {
     }
 
     private static ByteString digest(MvccStore keys) {
-        MessageDigest digest = Location.sha256();
+        MessageDigest digest = Digests.sha256();
         Replay.visit(keys, ByteString.EMPTY, version -> digest.update(version.toByteArray()));
         return ByteString.copyFrom(digest.digest());
     }

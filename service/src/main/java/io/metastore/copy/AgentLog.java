@@ -1,6 +1,6 @@
 package io.metastore.copy;
 
-import io.metastore.log.ControlCharacters;
+import io.metastore.text.ControlCharacters;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,6 +2,7 @@ package io.metastore.copy;
 
 import io.metastore.disk.PrivateFiles;
 import io.metastore.disk.SteadyOutput;
+import io.metastore.jdk.Threads;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -28,18 +29,16 @@ public final class SystemHost implements Host {
     @Override
     public <T> CompletableFuture<T> start(String name, Callable<T> work) {
         var result = new CompletableFuture<T>();
-        var thread =
-                new Thread(
+        Thread thread =
+                Threads.start(
+                        name,
                         () -> {
                             try {
                                 result.complete(work.call());
                             } catch (Exception | Error e) {
                                 result.completeExceptionally(e);
                             }
-                        },
-                        name);
-        thread.setDaemon(true);
-        thread.start();
+                        });
         var unused =
                 result.whenComplete(
                         (value, failure) -> {

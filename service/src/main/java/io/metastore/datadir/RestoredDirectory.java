@@ -5,7 +5,7 @@ import io.metastore.backup.StateSource;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.disk.DurableFiles;
 import io.metastore.disk.PrivateFiles;
-import io.metastore.disk.UnpackedLibrary;
+import io.metastore.disk.library.UnpackedLibrary;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;

@@ -1,6 +1,8 @@
 package io.metastore.events;
 
 import io.metastore.log.LogLine;
+import io.metastore.log.Occasional;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -21,7 +23,7 @@ public final class SlowWork {
     private volatile long expectedNanos;
     private final LongSupplier nanoTime;
     private volatile @Nullable Long beganMillis;
-    private @Nullable Long toldMillis;
+    private final Occasional lines;
     private long times;
     private long longestNanos;
 
@@ -34,6 +36,7 @@ public final class SlowWork {
         this.meaning = meaning;
         this.expectedNanos = expectedNanos;
         this.nanoTime = nanoTime;
+        lines = new Occasional(Duration.ofMillis(PAUSE_MILLIS), nanoTime);
     }
 
     public void setExpectedNanos(long nanos) {
@@ -56,7 +59,7 @@ public final class SlowWork {
         }
         times++;
         longestNanos = Math.max(longestNanos, nanos);
-        if (toldMillis != null && now - toldMillis < PAUSE_MILLIS) {
+        if (!lines.takeTurn()) {
             return Optional.empty();
         }
         long longest = millis(longestNanos);
@@ -66,7 +69,7 @@ public final class SlowWork {
                         .fact("took-ms", longest)
                         .fact("times", times)
                         .detail("expected-ms", millis(expectedNanos));
-        toldMillis = now;
+
         times = 0;
         longestNanos = 0;
         return Optional.of(line);

@@ -25,6 +25,7 @@ import io.metastore.api.admin.UpgradeStatusResponse;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.input.InvalidInputException;
+import io.metastore.node.Node;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
 import io.metastore.node.maintenance.BackupReports;
@@ -52,23 +53,15 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final StandbyService standby;
     private final BackupReports backups;
 
-    AdminGrpcService(
-            Calls calls,
-            UpgradeService upgrades,
-            TimeService times,
-            BrowseService browse,
-            TopService top,
-            SpaceService space,
-            StandbyService standby,
-            BackupReports backups) {
+    AdminGrpcService(Calls calls, Node node) {
         this.calls = calls;
-        this.upgrades = upgrades;
-        this.times = times;
-        this.browse = browse;
-        this.top = top;
-        this.space = space;
-        this.standby = standby;
-        this.backups = backups;
+        upgrades = node.services().upgrades();
+        top = node.services().top();
+        backups = node.services().backupReports();
+        times = node.tenant().times();
+        browse = node.tenant().browsing();
+        space = node.tenant().space();
+        standby = node.tenant().standby();
     }
 
     @Override

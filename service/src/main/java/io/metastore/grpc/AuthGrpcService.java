@@ -36,6 +36,7 @@ import io.metastore.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.metastore.api.etcdserverpb.AuthUserRevokeRoleResponse;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
 import io.metastore.api.etcdserverpb.AuthenticateResponse;
+import io.metastore.node.Tenant;
 import io.metastore.node.auth.AuthService;
 import io.metastore.node.auth.SignIn;
 import io.quarkus.grpc.GrpcService;
@@ -47,10 +48,10 @@ public final class AuthGrpcService extends AuthGrpc.AuthImplBase {
     private final AuthService users;
     private final SignIn signIn;
 
-    AuthGrpcService(Calls calls, AuthService users, SignIn signIn) {
+    AuthGrpcService(Calls calls, Tenant tenant) {
         this.calls = calls;
-        this.users = users;
-        this.signIn = signIn;
+        users = tenant.authentication().service();
+        signIn = tenant.authentication().signIn();
     }
 
     /** As in etcd, a token that the client sends with this call does not count. */

@@ -9,6 +9,7 @@ import io.metastore.api.GrpcErrors;
 import io.metastore.grpc.interceptor.Presented;
 import io.metastore.message.EventLoops;
 import io.metastore.message.VertxInternals;
+import io.metastore.node.Tenant;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.UnavailableException;
@@ -35,8 +36,8 @@ final class Calls {
 
     private final Callers callers;
 
-    Calls(Callers callers) {
-        this.callers = callers;
+    Calls(Tenant tenant) {
+        callers = tenant.callers();
     }
 
     /** The client of the current call. */

@@ -12,6 +12,7 @@ import io.metastore.api.etcdserverpb.MemberRemoveRequest;
 import io.metastore.api.etcdserverpb.MemberRemoveResponse;
 import io.metastore.api.etcdserverpb.MemberUpdateRequest;
 import io.metastore.api.etcdserverpb.MemberUpdateResponse;
+import io.metastore.node.Node;
 import io.metastore.node.membership.ClusterService;
 import io.quarkus.grpc.GrpcService;
 
@@ -21,9 +22,9 @@ public final class ClusterGrpcService extends ClusterGrpc.ClusterImplBase {
     private final Calls calls;
     private final ClusterService cluster;
 
-    ClusterGrpcService(Calls calls, ClusterService cluster) {
+    ClusterGrpcService(Calls calls, Node node) {
         this.calls = calls;
-        this.cluster = cluster;
+        cluster = node.services().cluster();
     }
 
     @Override

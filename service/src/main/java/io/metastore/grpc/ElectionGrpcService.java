@@ -11,6 +11,7 @@ import io.metastore.api.v3electionpb.ProclaimRequest;
 import io.metastore.api.v3electionpb.ProclaimResponse;
 import io.metastore.api.v3electionpb.ResignRequest;
 import io.metastore.api.v3electionpb.ResignResponse;
+import io.metastore.node.Tenant;
 import io.metastore.node.lock.ElectionService;
 import io.quarkus.grpc.GrpcService;
 
@@ -20,9 +21,9 @@ public final class ElectionGrpcService extends ElectionGrpc.ElectionImplBase {
     private final Calls calls;
     private final ElectionService elections;
 
-    ElectionGrpcService(Calls calls, ElectionService elections) {
+    ElectionGrpcService(Calls calls, Tenant tenant) {
         this.calls = calls;
-        this.elections = elections;
+        elections = tenant.elections();
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.metastore.api.healthpb.HealthCheckResponse;
 import io.metastore.api.healthpb.HealthCheckResponse.ServingStatus;
 import io.metastore.api.healthpb.HealthGrpc;
 import io.metastore.connection.ClientConnections;
-import io.metastore.node.access.Callers;
+import io.metastore.node.Node;
 import io.metastore.node.access.MemberGate;
 import io.metastore.node.health.MemberHealth;
 import io.quarkus.grpc.GrpcService;
@@ -19,9 +19,9 @@ public final class HealthGrpcService extends HealthGrpc.HealthImplBase {
     private final MemberGate gate;
     private final MemberHealth health;
 
-    HealthGrpcService(ClientConnections clients, Callers callers, MemberHealth health) {
-        this.health = health;
-        this.gate = callers.gate();
+    HealthGrpcService(ClientConnections clients, Node node) {
+        health = node.health();
+        gate = node.tenant().callers().gate();
         this.clients = clients;
     }
 

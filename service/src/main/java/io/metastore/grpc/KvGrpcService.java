@@ -14,6 +14,7 @@ import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.RangeStreamResponse;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
+import io.metastore.node.Tenant;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.maintenance.CompactionService;
 import io.quarkus.grpc.GrpcService;
@@ -25,10 +26,10 @@ public final class KvGrpcService extends KVGrpc.KVImplBase {
     private final KvService kv;
     private final CompactionService compactions;
 
-    KvGrpcService(Calls calls, KvService kv, CompactionService compactions) {
+    KvGrpcService(Calls calls, Tenant tenant) {
         this.calls = calls;
-        this.kv = kv;
-        this.compactions = compactions;
+        kv = tenant.kv();
+        compactions = tenant.compactions();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
 import io.metastore.api.etcdserverpb.LeaseRevokeResponse;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
+import io.metastore.node.Tenant;
 import io.metastore.node.lease.LeaseService;
 import io.quarkus.grpc.GrpcService;
 
@@ -22,9 +23,9 @@ public final class LeaseGrpcService extends LeaseGrpc.LeaseImplBase {
     private final Calls calls;
     private final LeaseService leases;
 
-    LeaseGrpcService(Calls calls, LeaseService leases) {
+    LeaseGrpcService(Calls calls, Tenant tenant) {
         this.calls = calls;
-        this.leases = leases;
+        leases = tenant.leases();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.metastore.api.v3lockpb.LockRequest;
 import io.metastore.api.v3lockpb.LockResponse;
 import io.metastore.api.v3lockpb.UnlockRequest;
 import io.metastore.api.v3lockpb.UnlockResponse;
+import io.metastore.node.Tenant;
 import io.metastore.node.lock.LockService;
 import io.quarkus.grpc.GrpcService;
 
@@ -15,9 +16,9 @@ public final class LockGrpcService extends LockGrpc.LockImplBase {
     private final Calls calls;
     private final LockService locks;
 
-    LockGrpcService(Calls calls, LockService locks) {
+    LockGrpcService(Calls calls, Tenant tenant) {
         this.calls = calls;
-        this.locks = locks;
+        locks = tenant.locks();
     }
 
     @Override

@@ -22,6 +22,7 @@ import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.node.Node;
 import io.metastore.node.maintenance.Maintenance;
 import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.node.membership.LeadershipTransfer;
@@ -35,15 +36,11 @@ public final class MaintenanceGrpcService extends MaintenanceGrpc.MaintenanceImp
     private final Maintenance tasks;
     private final LeadershipTransfer transfer;
 
-    MaintenanceGrpcService(
-            Calls calls,
-            MaintenanceService maintenance,
-            Maintenance tasks,
-            LeadershipTransfer transfer) {
+    MaintenanceGrpcService(Calls calls, Node node) {
         this.calls = calls;
-        this.maintenance = maintenance;
-        this.tasks = tasks;
-        this.transfer = transfer;
+        maintenance = node.services().maintenance();
+        tasks = node.tenant().maintenance();
+        transfer = node.membership().transfer();
     }
 
     @Override

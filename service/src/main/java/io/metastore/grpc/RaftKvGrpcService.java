@@ -15,8 +15,11 @@ import io.metastore.api.raftkv.PutResponse;
 import io.metastore.api.raftkv.RaftKVServiceGrpc;
 import io.metastore.api.raftkv.ScanRequest;
 import io.metastore.api.raftkv.ScanResponse;
+import io.metastore.node.Node;
+import io.metastore.node.Tenant;
 import io.metastore.node.access.Caller;
 import io.metastore.node.kv.RequestIdInUseException;
+import io.metastore.node.raftkv.NodeFacts;
 import io.metastore.node.raftkv.RaftKvService;
 import io.metastore.node.runtime.Failures;
 import io.quarkus.grpc.GrpcService;
@@ -30,9 +33,15 @@ public final class RaftKvGrpcService extends RaftKVServiceGrpc.RaftKVServiceImpl
     private final Calls calls;
     private final RaftKvService service;
 
-    RaftKvGrpcService(Calls calls, RaftKvService service) {
+    RaftKvGrpcService(Calls calls, Node node) {
         this.calls = calls;
-        this.service = service;
+        Tenant tenant = node.tenant();
+        service =
+                new RaftKvService(
+                        tenant.kv(),
+                        tenant.repeatableWrites(),
+                        tenant.browsing(),
+                        new NodeFacts(node.services().cluster(), node.services().maintenance()));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.grpc.stub.StreamObserver;
 import io.metastore.api.etcdserverpb.WatchGrpc;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
+import io.metastore.node.Tenant;
 import io.metastore.watch.WatchHub;
 import io.quarkus.grpc.GrpcService;
 
@@ -14,9 +15,9 @@ public final class WatchGrpcService extends WatchGrpc.WatchImplBase {
     private final Calls calls;
     private final WatchHub hub;
 
-    WatchGrpcService(Calls calls, WatchHub hub) {
+    WatchGrpcService(Calls calls, Tenant tenant) {
         this.calls = calls;
-        this.hub = hub;
+        hub = tenant.watches();
     }
 
     @Override

@@ -1,9 +1,8 @@
 package io.metastore.member;
 
+import io.metastore.jdk.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.List;
 
@@ -36,10 +35,7 @@ public final class MemberIds {
     }
 
     private static long digest(byte[] bytes) {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(bytes)).getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-1", e);
-        }
+
+        return ByteBuffer.wrap(Digests.of("SHA-1").digest(bytes)).getLong();
     }
 }

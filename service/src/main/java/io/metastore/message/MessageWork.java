@@ -1,8 +1,8 @@
 package io.metastore.message;
 
 import io.metastore.node.kv.MessageMemory.Reservation;
-import io.metastore.tls.ClientThreads;
-import io.metastore.tls.ClientTurns;
+import io.metastore.tls.member.ClientThreads;
+import io.metastore.tls.member.ClientTurns;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.concurrent.Callable;

@@ -2,8 +2,9 @@ package io.metastore.node;
 
 import io.metastore.node.maintenance.PeerHashes;
 import io.metastore.node.maintenance.Verification;
-import io.metastore.node.membership.AutoRepair;
 import io.metastore.node.membership.PeerRequestSender;
+import io.metastore.node.repair.AutoRepair;
+import io.metastore.node.repair.RepairRequests;
 
 /** Creates and starts the parts of a node that compare members and replace a damaged one. */
 final class DataChecks {
@@ -16,21 +17,26 @@ final class DataChecks {
         var hashes =
                 new PeerHashes(
                         node.cluster(),
-                        node.maintenance().hashes(),
+                        node.tenant().maintenance().hashes(),
                         node.consensus,
                         new PeerRequestSender(node.consensus),
                         node.settings.proposals().timeoutMillis());
         repair =
-                node.membership()
-                        .repair(
-                                new AutoRepair.Parts(
-                                        node.proposals(), hashes, node.stores.level()::current));
+                new AutoRepair(
+                        node.settings.reconfiguration().autoRepair(),
+                        node.cluster(),
+                        node.membership().peerHealth(),
+                        node.consensus,
+                        node.leadership(),
+                        new AutoRepair.Parts(
+                                node.proposals(), hashes, node.stores.level()::current),
+                        node.environment);
         verification =
                 new Verification(
                         node.settings.verification(),
                         hashes,
                         node.leadership(),
-                        node.space().alarms(),
+                        node.tenant().guards().alarms(),
                         node.environment);
     }
 
@@ -44,8 +50,8 @@ final class DataChecks {
                 () ->
                         RepairRequests.of(
                                 node.identity(),
-                                node.space().disk(),
-                                node.maintenance().directories()));
+                                node.tenant().guards().disk(),
+                                node.directories()));
     }
 
     AutoRepair repair() {

@@ -7,29 +7,17 @@ import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.apply.Applier;
 import io.metastore.engine.StateStorage;
 import io.metastore.member.Identity;
-import io.metastore.node.access.MemberGate;
+import io.metastore.metrics.Meters;
 import io.metastore.node.access.UnavailableException;
 import io.metastore.node.admission.Alarms;
-import io.metastore.node.admission.SpaceGuards;
-import io.metastore.node.auth.Authentication;
 import io.metastore.node.disk.DirectoryFigures;
 import io.metastore.node.health.MemberHealth;
 import io.metastore.node.kv.MessageMemory;
-import io.metastore.node.kv.WatchPages;
-import io.metastore.node.lease.LeaseExpirer;
-import io.metastore.node.lock.Waiters;
-import io.metastore.node.maintenance.BackupService;
-import io.metastore.node.maintenance.Compaction;
-import io.metastore.node.maintenance.Defragmentation;
-import io.metastore.node.maintenance.HashService;
-import io.metastore.node.maintenance.Maintenance;
-import io.metastore.node.maintenance.QuotaWarning;
-import io.metastore.node.maintenance.RevisionTimes;
-import io.metastore.node.membership.AutoRepair;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MemberPublisher;
 import io.metastore.node.membership.MembershipController;
 import io.metastore.node.remote.RemoteRequests;
+import io.metastore.node.repair.AutoRepair;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.Proposals;
 import io.metastore.node.runtime.CorruptionGuard;
@@ -40,28 +28,26 @@ import io.metastore.node.state.ApplyMeter;
 import io.metastore.node.state.EntryApplier;
 import io.metastore.node.state.Replica;
 import io.metastore.node.state.RoleTracker;
-import io.metastore.node.state.StateFigures;
 import io.metastore.node.state.StateSnapshots;
 import io.metastore.node.state.Stores;
+import io.metastore.node.traffic.Traffic;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
-import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 
 /**
- * One member: its state, the log that drives it and the {@linkplain NodeServices services} over
- * both. It has no logic of its own; it creates the parts, starts and stops them.
+ * One member: the log, its part in the cluster, and the {@linkplain Tenant store} that the log
+ * drives. It has no logic of its own; it creates the parts, starts and stops them.
  */
 public final class Node implements AutoCloseable {
     /** How often proposals are retried or given up, and waiting messages are admitted. */
     static final long REQUEST_TICK_MILLIS = 100;
 
-    /** How often the leader looks for expired leases, and the watch hub for due reports. */
-    static final long LEASE_TICK_MILLIS = 250;
+    /** How often the files of the data directory are counted. */
+    private static final long DIRECTORY_TICK_MILLIS = 10_000;
 
     final NodeSettings settings;
     final NodeEnvironment environment;
@@ -69,19 +55,20 @@ public final class Node implements AutoCloseable {
     final CorruptionGuard guard;
     final Stores stores;
     final Replication replication;
-    final MemberGate gate;
+
     final ApplyMeter meter;
+    final Traffic traffic = new Traffic();
     private final NodeStats stats;
-    private final SpaceGuards space;
+
     private final MessageMemory messages;
-    private final WatchHub watches;
-    private final Waiters lockWaiters;
+
     private final ClusterView cluster;
     private final MembershipController membership;
     private final MemberPublisher publisher;
-    private final Maintenance maintenance;
+    private final DirectoryFigures directories;
+    private final Tenant tenant;
     private final DataChecks checks;
-    private final Authentication authentication;
+
     private final NodeServices services;
     private final CompletionStage<Void> ready;
 
@@ -102,16 +89,13 @@ public final class Node implements AutoCloseable {
         stats = new NodeStats(environment.nanoTime());
         meter = new ApplyMeter(stats, environment, settings.slowApplyMillis() * 1_000_000);
         replication = Replication.of(settings, stores, consensus, environment, stats);
-        space = createSpaceGuards();
+
         messages =
                 new MessageMemory(
                         settings.space().messageBytes(),
                         settings.proposals().timeoutMillis(),
                         settings.requests().stallMillisMax(),
                         environment.nanoTime());
-        lockWaiters = new Waiters(settings.requests().lockWaitersMax());
-        watches = createWatchHub();
-        stores.auth().onChange(watches::permissionsChanged);
         cluster = new ClusterView(settings.identity(), stores.members(), settings.placement());
         membership =
                 new MembershipController(
@@ -127,41 +111,66 @@ public final class Node implements AutoCloseable {
                         replication.proposals(),
                         environment.timer(),
                         settings.consensus().forceNewCluster());
-        gate =
-                new MemberGate(
-                        this::isRecovering,
-                        cluster::isRestrictedLearner,
-                        cluster::isCorrupt,
-                        stores.standby()::committed);
+        directories =
+                new DirectoryFigures(
+                        settings.consensus().directory(),
+                        settings.stateDirectory(),
+                        environment.wallMillis());
+        tenant = new Tenant(this, stores, replication.proposals());
         health().onRefusal(this::refuse);
         stores.alarms().onChange(this::alarmsChanged);
-        authentication =
-                new Authentication(
-                        settings.auth(),
-                        stores.auth(),
-                        replication.reads(),
-                        replication.proposals(),
-                        replication.headers(),
-                        environment);
-        maintenance = createMaintenance();
         checks = new DataChecks(this);
-        services = new NodeServices(this);
+        services = NodeServices.of(this);
+        measure(environment.meters());
         // From then on, clients may ask for the revision of an earlier time.
         ready =
                 publisher
                         .published()
                         .thenCompose(
                                 done -> services.upgrades().raiseNewCluster(environment.timer()))
-                        .thenRun(maintenance.revisionTimes()::sample);
+                        .thenRun(tenant.maintenance().revisionTimes()::sample);
     }
 
-    private boolean isRecovering() {
+    private void measure(Meters meters) {
+        meters.flag(
+                "etcd_server_id",
+                "The ID of this member in hexadecimal.",
+                () -> true,
+                "server_id",
+                Long.toHexString(identity().memberId()));
+        meters.gauge(
+                "etcd_server_proposals_committed_total",
+                "The index of the last committed entry.",
+                () -> consensus.status().committedIndex());
+        meters.gauge(
+                "etcd_server_proposals_applied_total",
+                "The index of the last applied entry.",
+                () -> consensus.status().appliedIndex());
+        meters.counter(
+                "metastore_top_rejected_total",
+                "Number of measurements of traffic or space rejected because too many others ran.",
+                () -> services.top().rejected() + tenant.space().rejected());
+
+        stats.measure(meters);
+        messages.measure(meters);
+        directories.measure(meters);
+        replication.disk().measure(meters);
+        leadership().measure(meters);
+        proposals().measure(meters);
+        membership.measure(meters);
+        repair().measure(meters);
+        services.top().measure(meters);
+        services.upgrades().measure(meters);
+        tenant.measure(meters);
+    }
+
+    boolean isRecovering() {
         return !publisher.isPublished();
     }
 
     private void refuse(String reason) {
         var refusal = reason.isEmpty() ? null : UnavailableException.stuck(reason);
-        gate.refuseWith(refusal);
+        tenant.gate.refuseWith(refusal);
         replication.reads().refuseWith(refusal);
         if (refusal != null) {
             replication.proposals().giveUp();
@@ -171,69 +180,8 @@ public final class Node implements AutoCloseable {
     private void alarmsChanged(List<AlarmMember> raised) {
         cluster.alarmsChanged(raised);
         if (cluster.isCorrupt()) {
-            watches.endStreams(EtcdError.UNHEALTHY);
+            tenant.watches().endStreams(EtcdError.UNHEALTHY);
         }
-    }
-
-    private SpaceGuards createSpaceGuards() {
-        Alarms alarms =
-                new Alarms(
-                        stores.alarms(),
-                        replication.proposals(),
-                        environment.timer(),
-                        settings.identity().memberId());
-        return new SpaceGuards(
-                settings.space(), stores, alarms, replication.disk(), replication.leaderDisk());
-    }
-
-    private WatchHub createWatchHub() {
-        var random = new SplittableRandom(environment.randomLongs().getAsLong());
-        var replays = new WatchPages(messages, environment.executors().replays());
-        return new WatchHub(
-                new WatchEnvironment(stores.history(guard), replication.headers(), replays, random),
-                settings.watches(),
-                stores.keys().revision());
-    }
-
-    private Maintenance createMaintenance() {
-        Compaction compaction =
-                new Compaction(
-                        settings.compaction(),
-                        stores.keys(),
-                        replication.leadsPrimary(),
-                        replication.proposals(),
-                        environment);
-        return new Maintenance(
-                compaction,
-                new Defragmentation(
-                        stores.keys(),
-                        compaction::finished,
-                        environment.executors().defragmentation(),
-                        environment.nanoTime(),
-                        this::defragmented),
-                new HashService(stores.keys().hasher(), replication.headers(), guard, environment),
-                new BackupService(
-                        stores.engine(),
-                        settings.requests().backupsMax(),
-                        environment.executors().backups(),
-                        environment.durations().snapshotNanos(),
-                        environment.nanoTime()),
-                new DirectoryFigures(
-                        settings.consensus().directory(),
-                        settings.stateDirectory(),
-                        environment.wallMillis()),
-                new RevisionTimes(stores.keys()::revision, environment.nanoTime()),
-                new QuotaWarning(
-                        stores.engine(),
-                        space::quotaBytes,
-                        compaction::removedVersions,
-                        environment));
-    }
-
-    private void defragmented(long tookNanos) {
-        environment.durations().defragmentNanos().accept(tookNanos);
-        // A client that has been answered may rely on the space that there is now.
-        space.refreshStateSize();
     }
 
     /**
@@ -243,33 +191,22 @@ public final class Node implements AutoCloseable {
      *     from that of the others and must not be served
      */
     public void start() {
-        LeaseExpirer leases =
-                new LeaseExpirer(
-                        stores.leases(),
-                        replication.leaseClock(),
-                        replication.leadsPrimary(),
-                        replication.proposals(),
-                        environment.timer());
-        consensus.start(replica(leases), peerRequestHandler());
+        consensus.start(replica(), peerRequestHandler());
         TaskScheduler timer = environment.timer();
-        TaskScheduler background = environment.background();
         timer.every(REQUEST_TICK_MILLIS, replication.proposals()::tick);
         timer.every(REQUEST_TICK_MILLIS, messages::tick);
-        timer.every(LEASE_TICK_MILLIS, leases::tick);
-        timer.every(LEASE_TICK_MILLIS, () -> watches.tick(timer.nanoTime()));
+        tenant.start();
+        Alarms alarms = tenant.guards().alarms();
         membership.start(
-                publisher.published(),
-                space.alarms()::raised,
-                id -> space.alarms().clear(id, AlarmType.CORRUPT));
-        space.start(background);
-        maintenance.start(background);
+                publisher.published(), alarms::raised, id -> alarms.clear(id, AlarmType.CORRUPT));
+        environment.background().every(DIRECTORY_TICK_MILLIS, directories::refresh);
         checks.start();
         publisher.publish();
     }
 
-    private Replica replica(LeaseExpirer leases) {
-        Applier applier =
-                new Applier(stores.state(), replication.headers(), watches::isPrevKvWanted);
+    private Replica replica() {
+        WatchHub watches = tenant.watches();
+        Applier applier = new Applier(stores.state(), tenant.headers, watches::isPrevKvWanted);
         return new Replica(
                 stores,
                 new EntryApplier(stores, applier, replication.proposals(), watches, meter),
@@ -278,7 +215,11 @@ public final class Node implements AutoCloseable {
                 new RoleTracker(
                         replication.leadership(), replication.leaseClock(), stores.leases()),
                 new StateReactions(
-                        space, maintenance.compaction(), membership, leases, environment));
+                        tenant.guards(),
+                        tenant.maintenance().compaction(),
+                        membership,
+                        tenant.expirer(),
+                        environment));
     }
 
     private PeerRequestHandler peerRequestHandler() {
@@ -286,8 +227,8 @@ public final class Node implements AutoCloseable {
                 this::progress,
                 replication.log(),
                 membership,
-                maintenance.hashes(),
-                new RemoteRequests(maintenance.defragmentation(), membership.transfer()),
+                tenant.maintenance().hashes(),
+                new RemoteRequests(tenant.maintenance().defragmentation(), membership.transfer()),
                 repair(),
                 services);
     }
@@ -311,23 +252,17 @@ public final class Node implements AutoCloseable {
         return ready;
     }
 
-    /** What this member does for its clients. */
+    /** The store, with its services. */
+    public Tenant tenant() {
+        return tenant;
+    }
+
+    public DirectoryFigures directories() {
+        return directories;
+    }
+
     public NodeServices services() {
         return services;
-    }
-
-    /** The revision of users and roles. */
-    public long authRevision() {
-        return stores.auth().state().revision();
-    }
-
-    public Authentication authentication() {
-        return authentication;
-    }
-
-    /** The requests that wait for a lock or an election. */
-    public Waiters lockWaiters() {
-        return lockWaiters;
     }
 
     public Identity identity() {
@@ -363,29 +298,13 @@ public final class Node implements AutoCloseable {
         return replication.proposals();
     }
 
-    public WatchHub watches() {
-        return watches;
-    }
-
     /** The memory that requests and responses take. */
     public MessageMemory messages() {
         return messages;
     }
 
-    public SpaceGuards space() {
-        return space;
-    }
-
-    public Maintenance maintenance() {
-        return maintenance;
-    }
-
     public NodeStats stats() {
         return stats;
-    }
-
-    public StateFigures stateFigures() {
-        return new StateFigures(stores.engine(), stores.keys(), stores.leases());
     }
 
     /** Moves leadership to another member if this one leads. Blocks, but not for long. */
@@ -401,7 +320,7 @@ public final class Node implements AutoCloseable {
     public void close() {
         handOver();
         replication.proposals().stop();
-        watches.close();
+        tenant.watches().close();
         consensus.close();
         environment.executors().close();
         stores.engine().close();

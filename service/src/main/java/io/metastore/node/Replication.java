@@ -1,13 +1,11 @@
 package io.metastore.node;
 
-import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.level.CommandFields;
 import io.metastore.level.Level;
 import io.metastore.node.disk.DataDisks;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.LeaderDiskStatus;
 import io.metastore.node.replication.EntryRouter;
-import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LeaderLog;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.LeaseClock;
@@ -18,7 +16,6 @@ import io.metastore.node.runtime.NodeStats;
 import io.metastore.node.state.Stores;
 import io.metastore.raft.Consensus;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -29,14 +26,12 @@ import java.util.function.LongSupplier;
  */
 record Replication(
         Leadership leadership,
-        Headers headers,
         LeaseClock leaseClock,
         DiskSpace disk,
         LeaderDiskStatus leaderDisk,
         LeaderLog log,
         Proposals proposals,
-        LinearizableReads reads,
-        BooleanSupplier leadsPrimary) {
+        LinearizableReads reads) {
 
     static Replication of(
             NodeSettings settings,
@@ -70,7 +65,6 @@ record Replication(
                         environment.nanoTime());
         return new Replication(
                 leadership,
-                new Headers(settings.identity(), leadership, stores.keys()::revision),
                 clock,
                 disk,
                 leaderDisk,
@@ -82,9 +76,6 @@ record Replication(
                         environment.timer(),
                         stats,
                         timeoutMillis,
-                        settings.requests().waitingReadsMax()),
-                () ->
-                        leadership.isSelf()
-                                && stores.standby().committed().getMode() == Mode.PRIMARY);
+                        settings.requests().waitingReadsMax()));
     }
 }

@@ -6,16 +6,18 @@ public final class SettingsChange {
 
     /** None of them affects what an entry of the log does, so members may differ in all. */
     public static void apply(Node node, NodeSettings settings) {
-        node.space().setQuotaBytes(settings.space().quotaBytes());
-        node.maintenance().compaction().setAutomatic(settings.compaction().automatic());
+        node.tenant().guards().setQuotaBytes(settings.space().quotaBytes());
+        node.tenant().maintenance().compaction().setAutomatic(settings.compaction().automatic());
         node.meter.setSlowNanos(settings.slowApplyMillis() * 1_000_000);
         node.cluster().setLeaderPriority(settings.placement().leaderPriority());
-        node.services().kv().setLimits(settings.kvLimits());
-        node.watches().setLimits(settings.watches());
-        node.services().leases().setMax(settings.requests().leasesMax());
-        node.lockWaiters().setMax(settings.requests().lockWaitersMax());
+        node.tenant().kv().setLimits(settings.kvLimits());
+        node.tenant().watches().setLimits(settings.watches());
+        node.tenant().leases().setMax(settings.requests().leasesMax());
+        node.tenant().lockWaiters().setMax(settings.requests().lockWaitersMax());
         node.replication.reads().setWaitingMax(settings.requests().waitingReadsMax());
         node.proposals().setWaitingMax(settings.proposals().queuedCommandsMax());
-        node.authentication().setWaitingPasswordsMax(settings.auth().waitingPasswordsMax());
+        node.tenant()
+                .authentication()
+                .setWaitingPasswordsMax(settings.auth().waitingPasswordsMax());
     }
 }

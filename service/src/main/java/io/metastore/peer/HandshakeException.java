@@ -1,6 +1,6 @@
 package io.metastore.peer;
 
-import io.metastore.tls.HandshakeFailures;
+import io.metastore.tls.member.HandshakeFailures;
 import java.io.IOException;
 
 /** The other end was reached but refuses the connection, or is not the one that was expected. */

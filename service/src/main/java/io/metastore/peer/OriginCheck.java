@@ -1,7 +1,7 @@
 package io.metastore.peer;
 
-import io.metastore.tls.CertificateOrigin;
-import io.metastore.tls.RejectionLog;
+import io.metastore.tls.member.CertificateOrigin;
+import io.metastore.tls.member.RejectionLog;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;

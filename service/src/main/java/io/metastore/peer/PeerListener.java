@@ -1,8 +1,8 @@
 package io.metastore.peer;
 
-import io.metastore.tls.Certificates;
-import io.metastore.tls.HandshakeThreads;
-import io.metastore.tls.RejectionLog;
+import io.metastore.tls.member.Certificates;
+import io.metastore.tls.member.HandshakeThreads;
+import io.metastore.tls.member.RejectionLog;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -1,6 +1,6 @@
 package io.metastore.peer;
 
-import io.metastore.tls.Certificates;
+import io.metastore.tls.member.Certificates;
 import java.util.Optional;
 
 /**

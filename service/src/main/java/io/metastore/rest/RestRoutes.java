@@ -4,7 +4,6 @@ import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.access.Callers;
 import io.metastore.node.kv.KvService;
-import io.metastore.node.state.StateFigures;
 import io.metastore.rest.access.AuthenticationResource;
 import io.metastore.rest.access.RoleResource;
 import io.metastore.rest.access.UserResource;
@@ -121,35 +120,35 @@ public final class RestRoutes {
 
     /** A recovering member does not know the revision of the store, and says 0. */
     private LongSupplier revision() {
-        StateFigures state = node.stateFigures();
-        return () -> callers.gate().isRecovering() ? 0 : state.revision();
+
+        return () -> callers.gate().isRecovering() ? 0 : node.tenant().revision();
     }
 
     static RouteTable table(Node node, RestSettings settings) {
         List<Route> routes = new ArrayList<>();
         routes.addAll(keys(node));
-        KvService kv = node.services().kv();
-        TxnEndpoints txns = new TxnEndpoints(kv, node.services().repeatableWrites());
+        KvService kv = node.tenant().kv();
+        TxnEndpoints txns = new TxnEndpoints(kv, node.tenant().repeatableWrites());
         routes.add(Route.post("/api/v1/batch", txns::batch, "encoding"));
         routes.add(Route.post("/api/v1/txn", txns::txn, "encoding"));
         EventEndpoints events =
-                new EventEndpoints(node.watches(), EventLimits.of(settings.eventStreamsMax()));
+                new EventEndpoints(
+                        node.tenant().watches(), EventLimits.of(settings.eventStreamsMax()));
         routes.add(Route.get("/api/v1/watch", events::get).taking(KeyParameters.WATCH));
         routes.add(Route.post("/api/v1/watch", events::post));
         LeaseEndpoints leases =
-                new LeaseEndpoints(node.services().leases(), node.services().leasePages());
+                new LeaseEndpoints(node.tenant().leases(), node.tenant().leasePages());
         routes.add(Route.get("/api/v1/leases", leases::list, "limit", "continue", "keys"));
         routes.add(Route.post("/api/v1/leases", leases::grant));
         routes.add(Route.get("/api/v1/leases/{id}", leases::get, "keys"));
         routes.add(Route.delete("/api/v1/leases/{id}", leases::revoke));
         routes.add(Route.post("/api/v1/leases/{id}/keepalive", leases::keepAlive));
-        LockEndpoints locks =
-                new LockEndpoints(node.services().locks(), node.services().lockPages());
+        LockEndpoints locks = new LockEndpoints(node.tenant().locks(), node.tenant().lockPages());
         routes.add(Route.get("/api/v1/locks", locks::list, "name", "name64", "limit", "continue"));
         routes.add(Route.post("/api/v1/locks", locks::lock));
         routes.add(Route.delete("/api/v1/locks/{key}", locks::unlock));
-        routes.addAll(BrowseRoutes.of(node.services().browsing()));
-        new TimeEndpoints(node.services().times()).addTo(routes);
+        routes.addAll(BrowseRoutes.of(node.tenant().browsing()));
+        new TimeEndpoints(node.tenant().times()).addTo(routes);
         RESOURCES.forEach(resource -> routes.addAll(ResourceRoutes.of(resource)));
         StatusResource status = new StatusResource(node);
         routes.add(
@@ -157,7 +156,7 @@ public final class RestRoutes {
         routes.add(
                 Route.get(
                         "/api/v1/backup",
-                        call -> BackupReply.get(node.maintenance().backups(), call)));
+                        call -> BackupReply.get(node.tenant().maintenance().backups(), call)));
         routes.add(Route.get("/problems", ProblemPages::list).opened());
         routes.add(Route.get("/problems/{code}", ProblemPages::get).opened());
         routes.add(Route.get("/q/openapi", OpenApi::get, "format").opened());
@@ -190,8 +189,8 @@ public final class RestRoutes {
 
     private static KeyEndpoints keyEndpoints(Node node, boolean json) {
         return new KeyEndpoints(
-                new KeyOperations(node.services().kv(), node.services().leases()),
-                node.watches(),
+                new KeyOperations(node.tenant().kv(), node.tenant().leases()),
+                node.tenant().watches(),
                 json);
     }
 
@@ -199,7 +198,7 @@ public final class RestRoutes {
     private static List<Route> keys(Node node) {
         KeyEndpoints raw = keyEndpoints(node, false);
         KeyEndpoints json = keyEndpoints(node, true);
-        ListEndpoints lists = new ListEndpoints(node.services().browsing(), node.services().kv());
+        ListEndpoints lists = new ListEndpoints(node.tenant().browsing(), node.tenant().kv());
         List<Route> routes = new ArrayList<>();
         routes.addAll(keys("/kv/{key}", raw));
         routes.addAll(keys("/api/v1/keys/{key}", json));

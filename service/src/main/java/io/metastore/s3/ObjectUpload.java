@@ -1,9 +1,9 @@
 package io.metastore.s3;
 
+import io.metastore.jdk.Digests;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -158,13 +158,10 @@ public final class ObjectUpload implements AutoCloseable {
         if (location.isInDirectoryBucket()) {
             return null;
         }
-        try {
-            MessageDigest digest = MessageDigest.getInstance("MD5");
-            digest.update(part, 0, length);
-            return Base64.getEncoder().encodeToString(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has MD5", e);
-        }
+
+        MessageDigest digest = Digests.of("MD5");
+        digest.update(part, 0, length);
+        return Base64.getEncoder().encodeToString(digest.digest());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.metastore.tracing;
 
+import io.metastore.metrics.Meters;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -10,7 +11,17 @@ import java.util.concurrent.atomic.LongAdder;
  * @param dropped too many others were waiting
  */
 public record SpanCounts(LongAdder sent, LongAdder failed, LongAdder dropped) {
-    public SpanCounts() {
-        this(new LongAdder(), new LongAdder(), new LongAdder());
+
+    public static SpanCounts of(Meters meters) {
+        return new SpanCounts(
+                count(meters, "sent"), count(meters, "failed"), count(meters, "dropped"));
+    }
+
+    private static LongAdder count(Meters meters, String result) {
+        return meters.count(
+                "metastore_tracing_spans_total",
+                "Number of spans that the collector took, that it failed to take, and that were dropped because too many waited.",
+                "result",
+                result);
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.watch;
 
+import io.metastore.metrics.Meters;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -14,6 +15,24 @@ public final class WatchStats {
     private final LongAdder refusals = new LongAdder();
 
     WatchStats() {}
+
+    public void measure(Meters meters) {
+        meters.gauge("etcd_debugging_mvcc_watch_stream_total", "Open watch streams.", streams::get);
+        meters.gauge("etcd_debugging_mvcc_watcher_total", "Watchers.", watchers::get);
+        meters.counter(
+                "metastore_watcher_refusals_total",
+                "Number of watchers that were refused or canceled at a limit.",
+                refusals::sum);
+        meters.gauge(
+                "etcd_debugging_mvcc_slow_watcher_total",
+                "Number of watchers that are behind the current revision.",
+                slowWatchers::get);
+        meters.gauge(
+                "etcd_debugging_mvcc_pending_events_total",
+                "Number of events waiting to be sent.",
+                pendingEvents::get);
+        meters.counter("etcd_debugging_mvcc_events_total", "Events sent to watchers.", events::get);
+    }
 
     /** Current watchers. */
     public long watchers() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class LimitsPageTest {
     private static final Path PAGE = Path.of("..", "docs", "limits.md");
-    private static final Path METRICS = Path.of("src/main/java/io/metastore/app/metrics");
+    private static final Path SOURCES = Path.of("src/main/java");
 
     @Test
     void the_page_agrees_with_the_code() throws IOException {
@@ -37,7 +37,7 @@ final class LimitsPageTest {
     @Test
     void every_limit_has_a_metric_that_exists() throws IOException {
         String sources;
-        try (var files = Files.list(METRICS)) {
+        try (var files = Files.walk(SOURCES).filter(Files::isRegularFile)) {
             sources = files.map(LimitsPageTest::text).collect(Collectors.joining());
         }
         assertThat(LimitsPage.metrics())

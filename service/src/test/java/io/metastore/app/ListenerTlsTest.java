@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.app.metrics.HandshakeMetrics;
-import io.metastore.tls.Certificates;
-import io.metastore.tls.HandshakeThreads;
 import io.metastore.tls.KeyFiles;
-import io.metastore.tls.TlsSettings;
 import io.metastore.tls.TrustSettings;
 import io.metastore.tls.issue.CertificateAuthority;
 import io.metastore.tls.issue.CertificateProfile;
 import io.metastore.tls.issue.PemFiles;
+import io.metastore.tls.member.Certificates;
+import io.metastore.tls.member.HandshakeThreads;
+import io.metastore.tls.member.TlsSettings;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;

@@ -58,7 +58,7 @@ final class RestObserversTest {
             var routes =
                     new RestRoutes(
                             member.node(),
-                            member.node().services().callers(),
+                            member.node().tenant().callers(),
                             observers,
                             SETTINGS,
                             new MessageWork(AmpleMemory::open));

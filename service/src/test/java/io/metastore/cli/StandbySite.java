@@ -53,7 +53,7 @@ final class StandbySite implements AutoCloseable {
     }
 
     StandbyStatusResponse status() {
-        return member.node().services().standby().status().now();
+        return member.node().tenant().standby().status().now();
     }
 
     Mode mode() {

@@ -44,8 +44,8 @@ final class LeftBehindTest {
         server = new GrpcFixture(SoloServer.services(node), SoloServer.credentials(node));
         ByteString large = ByteString.copyFrom(new byte[STATE_BYTES]);
         PutRequest put = PutRequest.newBuilder().setKey(KEY).setValue(large).build();
-        Eventually.get(node.services().kv().put(put, STAYING));
-        Eventually.get(node.services().locks().lock(lock(), STAYING));
+        Eventually.get(node.tenant().kv().put(put, STAYING));
+        Eventually.get(node.tenant().locks().lock(lock(), STAYING));
     }
 
     @AfterEach
@@ -86,16 +86,16 @@ final class LeftBehindTest {
                         LeaderRequest.newBuilder().setName(KEY).build()));
         calls.add(call(client, "v3lockpb.Lock/Lock", lock()));
         // Those who wait for a lock or a leader have watchers, too.
-        Eventually.until("three watch", () -> node.watches().stats().streams() == 3);
-        Eventually.until("two wait", () -> node.lockWaiters().waiting() == 2);
+        Eventually.until("three watch", () -> node.tenant().watches().stats().streams() == 3);
+        Eventually.until("two wait", () -> node.tenant().lockWaiters().waiting() == 2);
         assertThat(isBackupPossible()).as("a further backup").isFalse();
 
         way.leave(client, calls);
 
-        Eventually.until("no watcher", () -> node.watches().stats().watchers() == 0);
-        Eventually.until("nobody waits", () -> node.lockWaiters().waiting() == 0);
+        Eventually.until("no watcher", () -> node.tenant().watches().stats().watchers() == 0);
+        Eventually.until("nobody waits", () -> node.tenant().lockWaiters().waiting() == 0);
         Eventually.until("room for a backup", this::isBackupPossible);
-        assertThat(node.watches().stats().streams()).isZero();
+        assertThat(node.tenant().watches().stats().streams()).isZero();
         GrpcFixture.await(client.close());
     }
 
@@ -109,7 +109,8 @@ final class LeftBehindTest {
     private boolean isBackupPossible() {
         try (BackupStream backup =
                 Eventually.get(
-                        node.maintenance()
+                        node.tenant()
+                                .maintenance()
                                 .backups()
                                 .open(SnapshotRequest.getDefaultInstance(), STAYING, () -> {}))) {
             return true;

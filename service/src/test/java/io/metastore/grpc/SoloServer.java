@@ -10,8 +10,8 @@ import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.grpc.transport.GrpcRoute;
 import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
-import io.metastore.node.NodeServices;
 import io.metastore.node.SoloMember;
+import io.metastore.node.Tenant;
 import io.metastore.node.access.Callers;
 import io.metastore.node.kv.AmpleMemory;
 import io.quarkus.grpc.ExceptionHandler;
@@ -75,43 +75,30 @@ public final class SoloServer implements AutoCloseable {
 
     /** What the member serves to clients. */
     static List<BindableService> services(Node node) {
-        NodeServices parts = node.services();
-        Calls calls = new Calls(parts.callers());
+        Tenant tenant = node.tenant();
+        Calls calls = new Calls(tenant);
         return List.of(
-                new KvGrpcService(calls, parts.kv(), parts.compactions()),
-                new AdminGrpcService(
-                        calls,
-                        parts.upgrades(),
-                        parts.times(),
-                        parts.browsing(),
-                        parts.top(),
-                        parts.space(),
-                        parts.standby(),
-                        parts.backupReports()),
+                new KvGrpcService(calls, tenant),
+                new AdminGrpcService(calls, node),
                 new SettingsGrpcService(calls, FlagSettings.service()),
-                new AuthGrpcService(
-                        calls, node.authentication().service(), node.authentication().signIn()),
-                new ClusterGrpcService(calls, parts.cluster()),
-                new LeaseGrpcService(calls, parts.leases()),
-                new WatchGrpcService(calls, node.watches()),
-                new LockGrpcService(calls, parts.locks()),
-                new ElectionGrpcService(calls, parts.elections()),
-                new MaintenanceGrpcService(
-                        calls,
-                        parts.maintenance(),
-                        node.maintenance(),
-                        node.membership().transfer()));
+                new AuthGrpcService(calls, tenant),
+                new ClusterGrpcService(calls, node),
+                new LeaseGrpcService(calls, tenant),
+                new WatchGrpcService(calls, tenant),
+                new LockGrpcService(calls, tenant),
+                new ElectionGrpcService(calls, tenant),
+                new MaintenanceGrpcService(calls, node));
     }
 
     static ServerInterceptor credentials(Node node) {
-        Callers callers = node.services().callers();
+        Callers callers = node.tenant().callers();
         var rules =
                 new CallRules(
                         () -> true,
                         callers::wantOrigins,
                         new CertificateUsers(false),
                         callers.gate()::standby);
-        node.services().standby().status().onStandby(rules::demoted);
+        node.tenant().standby().status().onStandby(rules::demoted);
         return rules;
     }
 

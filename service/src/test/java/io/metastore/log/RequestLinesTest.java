@@ -2,7 +2,7 @@ package io.metastore.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.tls.RejectionLog;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Filter;
@@ -17,7 +17,8 @@ final class RequestLinesTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final Filter filter =
-            Levels.pacingRequests(() -> new RejectionLog(nanos::get)::takeTurn);
+            Levels.pacingRequests(
+                    () -> new Occasional(Duration.ofSeconds(10), nanos::get)::takeTurn);
 
     private long loggedOf100(String category, Level level) {
         var line = new LogRecord(level, "a failure");

@@ -65,15 +65,17 @@ final class NodeServicesTest {
     private static List<Object> services() throws ReflectiveOperationException {
         Node node = member.node();
         List<Object> services = new ArrayList<>();
-        for (Method method : NodeServices.class.getDeclaredMethods()) {
-            if (Modifier.isPublic(method.getModifiers())) {
-                services.add(method.invoke(node.services()));
+        for (Object owner : List.of(node.services(), node.tenant())) {
+            for (Method method : owner.getClass().getDeclaredMethods()) {
+                if (Modifier.isPublic(method.getModifiers()) && method.getParameterCount() == 0) {
+                    services.add(method.invoke(owner));
+                }
             }
         }
-        services.add(node.authentication().service());
-        services.add(node.authentication().signIn());
-        services.add(node.maintenance().hashes());
-        services.add(node.maintenance().defragmentation());
+        services.add(node.tenant().authentication().service());
+        services.add(node.tenant().authentication().signIn());
+        services.add(node.tenant().maintenance().hashes());
+        services.add(node.tenant().maintenance().defragmentation());
         services.add(node.membership().transfer());
         return services;
     }
@@ -112,13 +114,13 @@ final class NodeServicesTest {
                         ByteString.EMPTY,
                         1,
                         new ReadPoint(0, true));
-        BrowseService browsing = member.node().services().browsing();
+        BrowseService browsing = member.node().tenant().browsing();
         long before = browsing.rejected();
 
         List<CompletionStage<?>> searches =
                 Arrays.asList(
                         browsing.find(search, neverAnswered),
-                        member.node().services().browsing().find(search, neverAnswered));
+                        member.node().tenant().browsing().find(search, neverAnswered));
 
         assertThat(searches.get(1).toCompletableFuture()).isCompletedExceptionally();
         assertThat(browsing.rejected()).isEqualTo(before + 1);

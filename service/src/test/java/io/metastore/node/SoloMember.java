@@ -9,6 +9,7 @@ import io.metastore.events.Timeline;
 import io.metastore.log.AuditLog;
 import io.metastore.log.LogLine;
 import io.metastore.member.Identity;
+import io.metastore.metrics.Meters;
 import io.metastore.node.admission.RequestLimits;
 import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.auth.AuthSettings;
@@ -19,7 +20,6 @@ import io.metastore.node.maintenance.VerificationSettings;
 import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
-import io.metastore.node.runtime.NodeDurations;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeEvents;
 import io.metastore.raft.Activity;
@@ -105,10 +105,7 @@ public final class SoloMember implements AutoCloseable {
                         settings(learner, placement, clusterId),
                         storage,
                         consensus,
-                        NodeEnvironment.ofThisMachine(
-                                256,
-                                new NodeDurations(n -> {}, n -> {}, n -> {}, n -> {}, n -> {}),
-                                new Events(auditLog)));
+                        NodeEnvironment.ofThisMachine(256, Meters.NONE, new Events(auditLog)));
         node.start();
     }
 

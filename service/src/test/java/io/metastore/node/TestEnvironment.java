@@ -1,7 +1,7 @@
 package io.metastore.node;
 
 import io.metastore.log.LogLine;
-import io.metastore.node.runtime.NodeDurations;
+import io.metastore.metrics.Meters;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeEvents;
 import io.metastore.node.runtime.NodeExecutors;
@@ -23,13 +23,7 @@ public final class TestEnvironment implements NodeExecutors, NodeEvents {
     }
 
     public NodeEnvironment environment() {
-        return new NodeEnvironment(
-                this,
-                timer::nanoTime,
-                () -> 0,
-                () -> 1,
-                new NodeDurations(nanos -> {}, nanos -> {}, nanos -> {}, nanos -> {}, nanos -> {}),
-                this);
+        return new NodeEnvironment(this, timer::nanoTime, () -> 0, () -> 1, Meters.NONE, this);
     }
 
     @Override

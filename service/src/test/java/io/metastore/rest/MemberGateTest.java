@@ -63,7 +63,8 @@ final class MemberGateTest {
         rest.start(member);
         node = member.node();
         services = node.services();
-        client = services.callers().anonymous(new Origin("127.0.0.1:9", "grpc"), Runnable::run);
+        client =
+                node.tenant().callers().anonymous(new Origin("127.0.0.1:9", "grpc"), Runnable::run);
     }
 
     @AfterEach
@@ -100,11 +101,15 @@ final class MemberGateTest {
 
         assertRejected(
                 "waits for a majority",
-                services.kv().range(LOCAL_RANGE, client),
+                node.tenant().kv().range(LOCAL_RANGE, client),
                 services.maintenance().status(StatusRequest.getDefaultInstance(), client),
                 raftKv().scan(ScanRequest.newBuilder().setSerializable(true).build(), client),
-                node.maintenance().hashes().hashKv(HashKVRequest.getDefaultInstance(), client),
-                node.authentication()
+                node.tenant()
+                        .maintenance()
+                        .hashes()
+                        .hashKv(HashKVRequest.getDefaultInstance(), client),
+                node.tenant()
+                        .authentication()
                         .signIn()
                         .authenticate(AuthenticateRequest.getDefaultInstance(), client),
                 backup());
@@ -116,11 +121,11 @@ final class MemberGateTest {
         start(SoloMember.withoutMajority());
         var probe =
                 new KvProbe(
-                        services.kv(),
+                        node.tenant().kv(),
                         services.maintenance(),
                         node.leadership(),
                         () -> false,
-                        services.callers().gate(),
+                        node.tenant().callers().gate(),
                         node.health());
 
         await(probe.serializableRead());
@@ -157,10 +162,10 @@ final class MemberGateTest {
     @Test
     void a_learner_that_serves_clients_serves_everything_and_is_ready() throws Exception {
         start(SoloMember.learner(new Placement(0, true)));
-        var gate = services.callers().gate();
+        var gate = node.tenant().callers().gate();
         var probe =
                 new KvProbe(
-                        services.kv(),
+                        node.tenant().kv(),
                         services.maintenance(),
                         node.leadership(),
                         () -> false,
@@ -198,11 +203,15 @@ final class MemberGateTest {
                         "/api/v1/backup")) {
             assertProblem(rest.get(path), "CORRUPT");
         }
-        assertRejected("CORRUPT names this member", services.kv().range(LOCAL_RANGE, client));
+        assertRejected("CORRUPT names this member", node.tenant().kv().range(LOCAL_RANGE, client));
         assertThat(watch()).isCompletedWithValue(EtcdError.UNHEALTHY);
         assertServed("/status", "/api/v1/session", "/api/v1/alarms", "/api/v1/members");
-        await(node.maintenance().hashes().hash(HashRequest.getDefaultInstance(), client));
-        await(node.maintenance().hashes().hashKv(HashKVRequest.getDefaultInstance(), client));
+        await(node.tenant().maintenance().hashes().hash(HashRequest.getDefaultInstance(), client));
+        await(
+                node.tenant()
+                        .maintenance()
+                        .hashes()
+                        .hashKv(HashKVRequest.getDefaultInstance(), client));
 
         assertThat(rest.send("DELETE", "/api/v1/alarms", "").statusCode()).isEqualTo(200);
         assertThat(rest.get("/kv/a").body()).isEqualTo("1");
@@ -252,7 +261,8 @@ final class MemberGateTest {
                     assertRejected(
                             "this member is stuck",
                             raftKv().put(PutRequest.newBuilder().setKey(KEY).build(), client),
-                            services.leases()
+                            node.tenant()
+                                    .leases()
                                     .keepAlive(LeaseKeepAliveRequest.getDefaultInstance(), client),
                             services.cluster()
                                     .memberRemove(
@@ -270,7 +280,7 @@ final class MemberGateTest {
     void a_stuck_member_lets_users_sign_in_unless_the_first_token_needs_a_write() throws Exception {
         var member = new SoloMember();
         start(member);
-        var users = node.authentication().service();
+        var users = node.tenant().authentication().service();
         await(
                 users.userAdd(
                         AuthUserAddRequest.newBuilder().setName("root").setPassword("p").build(),
@@ -284,7 +294,7 @@ final class MemberGateTest {
                         client));
         await(users.enable(AuthEnableRequest.getDefaultInstance(), client));
         var request = AuthenticateRequest.newBuilder().setName("root").setPassword("p").build();
-        var signIn = node.authentication().signIn();
+        var signIn = node.tenant().authentication().signIn();
 
         assertThatThrownBy(
                         () -> member.whileStuck(() -> await(signIn.authenticate(request, client))))
@@ -297,19 +307,20 @@ final class MemberGateTest {
     }
 
     private void raiseCorrupt(long memberId) throws Exception {
-        await(node.space().alarms().raise(memberId, AlarmType.CORRUPT));
+        await(node.tenant().guards().alarms().raise(memberId, AlarmType.CORRUPT));
     }
 
     private RaftKvService raftKv() {
         return new RaftKvService(
-                services.kv(),
-                services.repeatableWrites(),
-                services.browsing(),
+                node.tenant().kv(),
+                node.tenant().repeatableWrites(),
+                node.tenant().browsing(),
                 new NodeFacts(services.cluster(), services.maintenance()));
     }
 
     private CompletionStage<BackupStream> backup() {
-        return node.maintenance()
+        return node.tenant()
+                .maintenance()
                 .backups()
                 .open(SnapshotRequest.getDefaultInstance(), client, () -> {});
     }
@@ -333,7 +344,7 @@ final class MemberGateTest {
                     }
                 };
         WatchAccess.create(
-                node.watches().open(sink, Runnable::run),
+                node.tenant().watches().open(sink, Runnable::run),
                 WatchCreateRequest.newBuilder().setKey(KEY).build(),
                 client);
         return end;

@@ -53,7 +53,7 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
     void start(SoloMember started) throws Exception {
         member = started;
         Node node = member.node();
-        var routes = new RestRoutes(node, node.services().callers(), List.of(), SETTINGS, WORK);
+        var routes = new RestRoutes(node, node.tenant().callers(), List.of(), SETTINGS, WORK);
         http =
                 new HttpFixture(
                         router -> {
@@ -80,7 +80,7 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
                 new RestHandler(
                         new RouteTable(List.of(route.template()), List.of(route)),
                         new BrowserRules(Set.of(), Set.of()),
-                        node.services().callers(),
+                        node.tenant().callers(),
                         List.of(),
                         new RestHandler.MemberFacts(1, false, () -> 1, WORK));
         return new HttpFixture(router -> router.route().handler(handler));

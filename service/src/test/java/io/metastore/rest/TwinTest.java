@@ -35,8 +35,8 @@ final class TwinTest {
     @Test
     void http_and_grpc_leave_the_same_state() throws Exception {
         try (SoloMember twin = new SoloMember()) {
-            KvService overHttp = REST.node().services().kv();
-            KvService overGrpc = twin.node().services().kv();
+            KvService overHttp = REST.node().tenant().kv();
+            KvService overGrpc = twin.node().tenant().kv();
             for (int step = 0; step < 300; step++) {
                 String key = "k" + random.nextInt(5);
                 boolean done =

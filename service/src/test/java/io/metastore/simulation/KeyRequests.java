@@ -49,7 +49,7 @@ final class KeyRequests {
         return new Request<>() {
             @Override
             public CompletionStage<PutResponse> send(Node node, Executor executor) {
-                return node.services().kv().put(request, Caller.ofMember(executor));
+                return node.tenant().kv().put(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -84,7 +84,7 @@ final class KeyRequests {
         return new Request<>() {
             @Override
             public CompletionStage<RangeResponse> send(Node node, Executor executor) {
-                return node.services().kv().range(request, Caller.ofMember(executor));
+                return node.tenant().kv().range(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -135,7 +135,7 @@ final class KeyRequests {
         return new Request<>() {
             @Override
             public CompletionStage<DeleteRangeResponse> send(Node node, Executor executor) {
-                return node.services().kv().deleteRange(request, Caller.ofMember(executor));
+                return node.tenant().kv().deleteRange(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -186,7 +186,7 @@ final class KeyRequests {
         return new Request<>() {
             @Override
             public CompletionStage<TxnResponse> send(Node node, Executor executor) {
-                return node.services().kv().txn(request, Caller.ofMember(executor));
+                return node.tenant().kv().txn(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -227,7 +227,7 @@ final class KeyRequests {
         return new Request<>() {
             @Override
             public CompletionStage<TxnResponse> send(Node node, Executor executor) {
-                return node.services().kv().txn(request, Caller.ofMember(executor));
+                return node.tenant().kv().txn(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -250,7 +250,8 @@ final class KeyRequests {
         return new Request<>() {
             @Override
             public CompletionStage<HashKVResponse> send(Node node, Executor executor) {
-                return node.maintenance()
+                return node.tenant()
+                        .maintenance()
                         .hashes()
                         .hashKv(HashKVRequest.getDefaultInstance(), Caller.ofMember(executor));
             }
@@ -295,7 +296,7 @@ final class KeyRequests {
         return new Request<>() {
             @Override
             public CompletionStage<CompactionResponse> send(Node node, Executor executor) {
-                return node.services().compactions().compact(request, Caller.ofMember(executor));
+                return node.tenant().compactions().compact(request, Caller.ofMember(executor));
             }
 
             @Override

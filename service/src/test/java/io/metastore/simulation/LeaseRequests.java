@@ -40,7 +40,7 @@ final class LeaseRequests {
         return new Request<>() {
             @Override
             public CompletionStage<LeaseGrantResponse> send(Node node, Executor executor) {
-                return node.services().leases().grant(request, Caller.ofMember(executor));
+                return node.tenant().leases().grant(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -69,7 +69,7 @@ final class LeaseRequests {
         return new Request<>() {
             @Override
             public CompletionStage<LeaseKeepAliveResponse> send(Node node, Executor executor) {
-                return node.services().leases().keepAlive(request, Caller.ofMember(executor));
+                return node.tenant().leases().keepAlive(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -98,7 +98,7 @@ final class LeaseRequests {
             @Override
             public CompletionStage<LeaseRevokeResponse> send(Node node, Executor executor) {
                 leases.revoking(id, nowMillis.getAsLong());
-                return node.services().leases().revoke(request, Caller.ofMember(executor));
+                return node.tenant().leases().revoke(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -122,7 +122,7 @@ final class LeaseRequests {
         return new Request<>() {
             @Override
             public CompletionStage<LeaseTimeToLiveResponse> send(Node node, Executor executor) {
-                return node.services().leases().timeToLive(request, Caller.ofMember(executor));
+                return node.tenant().leases().timeToLive(request, Caller.ofMember(executor));
             }
 
             @Override

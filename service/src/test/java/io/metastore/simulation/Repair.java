@@ -86,7 +86,8 @@ final class Repair implements Script {
                     .execute(
                             () ->
                                     leader.node()
-                                            .space()
+                                            .tenant()
+                                            .guards()
                                             .alarms()
                                             .raise(old.id(), AlarmType.CORRUPT));
         }
@@ -114,7 +115,7 @@ final class Repair implements Script {
 
     private boolean isReached(Node node, SimulatedMember leader) {
         return switch (scene.step()) {
-            case DAMAGED -> old.isRetired() || !node.space().alarms().raised().isEmpty();
+            case DAMAGED -> old.isRetired() || !node.tenant().guards().alarms().raised().isEmpty();
             case REPLACED -> node.repair().lastSeconds() != 0;
             case OLD_VOTE_GONE -> voters(leader).filter(ids -> !ids.contains(old.id())).isPresent();
             case SUCCESSOR_STARTED -> successor != null;
@@ -196,7 +197,10 @@ final class Repair implements Script {
                 "%s: voters are %s",
                 scene,
                 voters(leader));
-        require(leader.node().space().alarms().raised().isEmpty(), "%s: the alarm stays", scene);
+        require(
+                leader.node().tenant().guards().alarms().raised().isEmpty(),
+                "%s: the alarm stays",
+                scene);
 
         List<Verdict> verdicts = new ArrayList<>();
         ask(leader, response -> verdicts.add(response.getVerdict()));

@@ -237,7 +237,7 @@ final class SimulatedFollower {
             connection.execute(
                     () ->
                             request.apply(
-                                            member.node().services().standby(),
+                                            member.node().tenant().standby(),
                                             Caller.ofMember(connection))
                                     .whenComplete(
                                             (status, failure) ->

@@ -4,6 +4,7 @@ import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MoveLeaderRequest;
 import io.metastore.log.LogLine;
 import io.metastore.member.Identity;
+import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
 import io.metastore.node.NodeSettings;
 import io.metastore.node.access.Caller;
@@ -17,7 +18,6 @@ import io.metastore.node.membership.MemberRemovedException;
 import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
-import io.metastore.node.runtime.NodeDurations;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeEvents;
 import io.metastore.raft.ConsensusConfig;
@@ -196,7 +196,7 @@ final class SimulatedMember {
                 process::nanoTime,
                 cluster::wallMillis,
                 random::nextLong,
-                new NodeDurations(nanos -> {}, nanos -> {}, nanos -> {}, nanos -> {}, nanos -> {}),
+                Meters.NONE,
                 new Events());
     }
 

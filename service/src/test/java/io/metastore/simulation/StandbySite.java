@@ -132,7 +132,7 @@ final class StandbySite implements Script {
         operator.execute(
                 () ->
                         member.node()
-                                .services()
+                                .tenant()
                                 .standby()
                                 .changeMode(promotion, Caller.ofMember(operator)));
         primary.scheduler().runFor(4000);

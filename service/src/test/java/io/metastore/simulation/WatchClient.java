@@ -98,7 +98,7 @@ final class WatchClient {
         void open() {
             thread.execute(
                     () -> {
-                        WatchStream created = member.node().watches().open(this, thread);
+                        WatchStream created = member.node().tenant().watches().open(this, thread);
                         open = created;
                         created.create(
                                 WatchCreateRequest.newBuilder()

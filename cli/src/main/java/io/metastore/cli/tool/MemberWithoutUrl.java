@@ -1,7 +1,7 @@
 package io.metastore.cli.tool;
 
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.log.ControlCharacters;
+import io.metastore.text.ControlCharacters;
 import java.util.List;
 
 /**

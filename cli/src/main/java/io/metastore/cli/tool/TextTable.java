@@ -1,6 +1,6 @@
 package io.metastore.cli.tool;
 
-import io.metastore.log.ControlCharacters;
+import io.metastore.text.ControlCharacters;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

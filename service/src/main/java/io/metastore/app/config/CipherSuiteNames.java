@@ -1,7 +1,7 @@
 package io.metastore.app.config;
 
 import io.metastore.text.NearestName;
-import io.metastore.tls.CipherSuites;
+import io.metastore.tls.member.CipherSuites;
 import java.util.List;
 import java.util.Set;
 

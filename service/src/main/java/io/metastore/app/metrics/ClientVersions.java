@@ -1,6 +1,7 @@
 package io.metastore.app.metrics;
 
 import io.grpc.Metadata;
+import io.metastore.metrics.Meters;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;

@@ -1,6 +1,7 @@
 package io.metastore.app.metrics;
 
 import io.metastore.events.SlowWork;
+import io.metastore.metrics.Meters;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.SnapshotTransfer;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -44,7 +45,7 @@ public final class ConsensusMetrics implements ConsensusObserver {
     private final Map<Long, Traffic> traffic = new ConcurrentHashMap<>();
 
     public ConsensusMetrics(MeterRegistry registry, NodeHistograms histograms) {
-        this.meters = new Meters(registry);
+        this.meters = new RegistryMeters(registry);
         this.histograms = histograms;
         // A gauge in etcd too.
         meters.gauge(

@@ -1,10 +1,11 @@
 package io.metastore.app.metrics;
 
+import io.metastore.metrics.Buckets;
 import org.jspecify.annotations.Nullable;
 
 /** What some histograms had counted at one time. Their bounds double from one millisecond on. */
 final class DurationCounts {
-    private static final int BOUNDS = DurationHistogram.Buckets.MILLIS.bounds().size();
+    private static final int BOUNDS = Buckets.MILLIS.bounds().size();
 
     /** How many durations have not exceeded each bound, and behind them the number of all. */
     private final long[] counts = new long[BOUNDS + 1];

@@ -2,7 +2,6 @@ package io.metastore.app.metrics;
 
 import io.metastore.node.Node;
 import io.metastore.node.maintenance.RecentActivity.Sample;
-import io.metastore.node.state.StateFigures;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -37,7 +36,7 @@ public final class FigureSampler implements Supplier<Sample> {
         float seconds = Math.max(1, nanos - lastNanos) / 1e9f;
         long writes = node.stats().puts() + node.stats().deletes();
         long reads = node.stats().ranges();
-        StateFigures state = node.stateFigures();
+
         var sample =
                 new Sample(
                         System.currentTimeMillis(),
@@ -45,10 +44,10 @@ public final class FigureSampler implements Supplier<Sample> {
                         (reads - lastReads) / seconds,
                         responses.next(histograms.requests()),
                         syncs.next(List.of(histograms.walFsync())),
-                        node.watches().stats().watchers(),
-                        state.leases(),
+                        node.tenant().watches().stats().watchers(),
+                        node.tenant().leaseCount(),
                         connections.getAsLong(),
-                        state.sizeBytes());
+                        node.tenant().guards().stateBytes());
         lastNanos = nanos;
         lastWrites = writes;
         lastReads = reads;

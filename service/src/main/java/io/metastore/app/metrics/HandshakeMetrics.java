@@ -1,7 +1,8 @@
 package io.metastore.app.metrics;
 
-import io.metastore.tls.HandshakeObserver;
-import io.metastore.tls.RejectionLog;
+import io.metastore.metrics.Meters;
+import io.metastore.tls.member.HandshakeObserver;
+import io.metastore.tls.member.RejectionLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -19,7 +20,7 @@ public final class HandshakeMetrics implements HandshakeObserver {
 
     public HandshakeMetrics(MeterRegistry registry, LongSupplier nanoTime) {
         rejections = new RejectionLog(nanoTime);
-        meters = new Meters(registry);
+        meters = new RegistryMeters(registry);
         count("succeeded", succeeded);
         count("failed", failed);
         count("refused", refused);

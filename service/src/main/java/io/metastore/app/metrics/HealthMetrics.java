@@ -1,6 +1,7 @@
 package io.metastore.app.metrics;
 
 import io.metastore.http.health.HealthObserver;
+import io.metastore.metrics.Meters;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,7 +25,7 @@ public final class HealthMetrics implements HealthObserver {
     private final Map<Check, Outcomes> checks = new ConcurrentHashMap<>();
 
     public HealthMetrics(MeterRegistry registry) {
-        meters = new Meters(registry);
+        meters = new RegistryMeters(registry);
         meters.counter("etcd_server_health_success", "Healthy answers of /health.", successes::sum);
         meters.counter(
                 "etcd_server_health_failures", "Unhealthy answers of /health.", failures::sum);

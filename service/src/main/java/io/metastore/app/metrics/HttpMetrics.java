@@ -1,6 +1,7 @@
 package io.metastore.app.metrics;
 
-import io.metastore.app.metrics.DurationHistogram.Buckets;
+import io.metastore.metrics.Buckets;
+import io.metastore.metrics.Meters;
 import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.routing.RequestObserver;
 import io.metastore.rest.routing.Route;
@@ -27,7 +28,7 @@ public final class HttpMetrics implements RequestObserver {
 
     public HttpMetrics(MeterRegistry registry) {
         this.registry = registry;
-        this.meters = new Meters(registry);
+        this.meters = new RegistryMeters(registry);
     }
 
     @Override

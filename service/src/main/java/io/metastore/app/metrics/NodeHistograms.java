@@ -1,23 +1,18 @@
 package io.metastore.app.metrics;
 
-import io.metastore.app.metrics.DurationHistogram.Buckets;
+import io.metastore.metrics.Buckets;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** The durations that are measured in this member. Any thread. */
+/** The durations of syncs and requests, which {@code top} and the console show too. Any thread. */
 public final class NodeHistograms {
     private record Outcome(String operation, boolean success) {}
 
     private final MeterRegistry registry;
     private final DurationHistogram walFsync;
     private final DurationHistogram walWrite;
-    private final DurationHistogram backendCommit;
-    private final DurationHistogram snapshotSave;
-    private final DurationHistogram backendDefragment;
-    private final DurationHistogram hash;
-    private final DurationHistogram hashRevision;
     private final DurationHistogram httpRequests;
 
     // As many as there are kinds of operations, twice.
@@ -33,39 +28,10 @@ public final class NodeHistograms {
                 plain(
                         "etcd_disk_wal_write_duration_seconds",
                         "Duration of writing to the log, including the sync to disk.");
-        backendCommit =
-                plain(
-                        "etcd_disk_backend_commit_duration_seconds",
-                        "Duration of commits to the store.");
-        snapshotSave =
-                new DurationHistogram(
-                        registry,
-                        "etcd_disk_backend_snapshot_duration_seconds",
-                        "Duration of writing a snapshot.",
-                        Buckets.SNAPSHOTS);
-        backendDefragment =
-                new DurationHistogram(
-                        registry,
-                        "etcd_disk_backend_defrag_duration_seconds",
-                        "Duration of defragmentations.",
-                        Buckets.TENTHS_OF_SECONDS);
-        hash = seconds("etcd_mvcc_hash_duration_seconds", "Duration of hashing all data.");
-        hashRevision =
-                seconds(
-                        "etcd_mvcc_hash_rev_duration_seconds",
-                        "Duration of hashing the history up to a revision.");
         httpRequests =
                 plain(
                         "metastore_http_data_request_duration_seconds",
                         "Duration of REST requests for keys and leases that are not meant to wait.");
-    }
-
-    public DurationHistogram hash() {
-        return hash;
-    }
-
-    public DurationHistogram hashRevision() {
-        return hashRevision;
     }
 
     public DurationHistogram walFsync() {
@@ -74,18 +40,6 @@ public final class NodeHistograms {
 
     public DurationHistogram walWrite() {
         return walWrite;
-    }
-
-    public DurationHistogram backendCommit() {
-        return backendCommit;
-    }
-
-    public DurationHistogram snapshotSave() {
-        return snapshotSave;
-    }
-
-    public DurationHistogram backendDefragment() {
-        return backendDefragment;
     }
 
     /**
@@ -116,10 +70,6 @@ public final class NodeHistograms {
     /** Those of all interfaces and operations, successful or not. */
     Iterable<DurationHistogram> requests() {
         return Stream.concat(requests.values().stream(), Stream.of(httpRequests)).toList();
-    }
-
-    private DurationHistogram seconds(String name, String help) {
-        return new DurationHistogram(registry, name, help, Buckets.HUNDREDTHS_OF_SECONDS);
     }
 
     private DurationHistogram plain(String name, String help) {

@@ -13,6 +13,8 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
+import io.metastore.metrics.Buckets;
+import io.metastore.metrics.Meters;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.inject.spi.Prioritized;
 import java.util.Collection;
@@ -67,7 +69,7 @@ public final class RpcMetrics implements ServerInterceptor, Prioritized {
             boolean extensive,
             Timing timing) {
         this.timing = timing;
-        Meters meters = new Meters(registry);
+        Meters meters = new RegistryMeters(registry);
         versions = new ClientVersions(meters);
         for (ServiceDescriptor service : services) {
             for (MethodDescriptor<?, ?> method : service.getMethods()) {
@@ -126,7 +128,7 @@ public final class RpcMetrics implements ServerInterceptor, Prioritized {
                 registry,
                 "grpc_server_handling_seconds",
                 "Duration of calls.",
-                DurationHistogram.Buckets.CALLS,
+                Buckets.CALLS,
                 labels);
     }
 

@@ -1,5 +1,6 @@
 package io.metastore.app.metrics;
 
+import io.metastore.metrics.Meters;
 import io.metastore.raft.SnapshotTransfer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

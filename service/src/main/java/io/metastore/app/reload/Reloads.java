@@ -11,6 +11,7 @@ import io.metastore.app.config.SettingException;
 import io.metastore.app.config.SettingValues;
 import io.metastore.app.config.SettingsTable;
 import io.metastore.log.LogLine;
+import io.metastore.metrics.Meters;
 import io.metastore.node.settings.RunningSettings;
 import io.metastore.node.settings.SettingsRejectedException;
 import java.nio.file.Files;
@@ -63,6 +64,17 @@ public final class Reloads implements RunningSettings, AutoCloseable {
         this.level = level;
         this.review = review;
         this.thread = thread;
+    }
+
+    public void measure(Meters meters) {
+        meters.flag(
+                "metastore_settings_last_reload_successful",
+                "0 if the last reload has rejected the files with the settings, and otherwise 1.",
+                this::hasSucceeded);
+        meters.gauge(
+                "metastore_settings_needing_restart",
+                "Number of settings that the last successful reload could not change.",
+                this::needingRestart);
     }
 
     /** Begins to follow the override file. */

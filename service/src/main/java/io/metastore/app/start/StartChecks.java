@@ -2,9 +2,9 @@ package io.metastore.app.start;
 
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.SettingException;
-import io.metastore.tls.Certificates;
-import io.metastore.tls.TlsSettings;
 import io.metastore.tls.UnusableCertificateException;
+import io.metastore.tls.member.Certificates;
+import io.metastore.tls.member.TlsSettings;
 import java.util.Map;
 
 /**

@@ -48,7 +48,7 @@ public final class OrderlyStop {
         clients.stopListening();
         node.handOver();
         CompletableFuture<Void> left = clients.dismiss(millisMax).toCompletableFuture();
-        node.watches().close();
+        node.tenant().watches().close();
         calls.endEndless();
         try {
             left.get(millisMax, TimeUnit.MILLISECONDS);

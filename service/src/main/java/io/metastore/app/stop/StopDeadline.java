@@ -1,5 +1,6 @@
 package io.metastore.app.stop;
 
+import io.metastore.jdk.Threads;
 import io.metastore.node.health.MemberHealth;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -28,15 +29,12 @@ public final class StopDeadline {
      * @param callsMillis the time that calls have to finish
      */
     public static void start(long callsMillis, MemberHealth health) {
-        Thread thread =
-                new Thread(
-                        () -> {
-                            await(callsMillis, health::isStuck, StopDeadline::sleep);
-                            end(health);
-                        },
-                        "metastore-stop-deadline");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start(
+                "metastore-stop-deadline",
+                () -> {
+                    await(callsMillis, health::isStuck, StopDeadline::sleep);
+                    end(health);
+                });
     }
 
     /** Returns when the stop has taken too long. */

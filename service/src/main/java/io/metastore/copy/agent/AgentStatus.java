@@ -6,8 +6,8 @@ import io.metastore.copy.Health;
 import io.metastore.copy.Host;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
-import io.metastore.log.ControlCharacters;
 import io.metastore.text.ByteSize;
+import io.metastore.text.ControlCharacters;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 

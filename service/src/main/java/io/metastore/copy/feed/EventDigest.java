@@ -2,12 +2,12 @@ package io.metastore.copy.feed;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.Event;
-import io.metastore.continuous.Location;
+import io.metastore.jdk.Digests;
 import java.security.MessageDigest;
 
 /** Tells the events of a revision from those that another history has at the same revision. */
 public final class EventDigest {
-    private final MessageDigest digest = Location.sha256();
+    private final MessageDigest digest = Digests.sha256();
     private boolean empty = true;
 
     public void add(Event event) {

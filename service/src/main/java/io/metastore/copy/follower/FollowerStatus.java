@@ -7,8 +7,8 @@ import io.metastore.copy.Age;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.Health;
 import io.metastore.copy.Host;
-import io.metastore.log.ControlCharacters;
 import io.metastore.text.ByteSize;
+import io.metastore.text.ControlCharacters;
 import io.metastore.text.ExplainedFailure;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,6 +1,7 @@
 package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.EngineException;
+import io.metastore.jdk.Threads;
 import java.util.concurrent.CompletableFuture;
 import org.jboss.logging.Logger;
 
@@ -23,9 +24,7 @@ final class HistoryRelease {
     }
 
     private static void startThread(Runnable task) {
-        var thread = new Thread(task, "history-release");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start("history-release", task);
     }
 
     private synchronized boolean begin() {

@@ -1,7 +1,7 @@
 package io.metastore.engine.rocksdb;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.metastore.disk.UnpackedLibrary;
+import io.metastore.disk.library.UnpackedLibrary;
 import java.lang.management.ManagementFactory;
 import org.rocksdb.Cache;
 import org.rocksdb.LRUCache;

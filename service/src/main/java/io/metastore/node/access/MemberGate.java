@@ -2,6 +2,7 @@ package io.metastore.node.access;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.admin.StandbyState;
+import io.metastore.metrics.Meters;
 import io.metastore.node.access.UnavailableException.Reason;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -41,6 +42,17 @@ public final class MemberGate {
         this.recovering = recovering;
         this.learner = learner;
         this.corrupt = corrupt;
+    }
+
+    public void measure(Meters meters) {
+        meters.flag(
+                "metastore_member_recovering",
+                "Whether this member rejects clients until it has caught up with a majority.",
+                this::isRecovering);
+        meters.flag(
+                "metastore_member_corrupt",
+                "Whether this member serves no data because the alarm CORRUPT names it.",
+                this::isCorrupt);
     }
 
     /** Whether the state may be older than it was before the start of this member. */

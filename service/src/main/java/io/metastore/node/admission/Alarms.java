@@ -7,7 +7,7 @@ import io.metastore.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.metastore.api.etcdserverpb.AlarmResponse;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.command.Command;
-import io.metastore.node.replication.Proposals;
+import io.metastore.node.replication.Proposer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -22,14 +22,14 @@ import java.util.function.Consumer;
  */
 public final class Alarms {
     private final AlarmStore store;
-    private final Proposals proposals;
+    private final Proposer proposals;
     private final Executor timer;
     private final long self;
 
     /** Alarms that are being raised; at most one for each member and kind. */
     private final Map<AlarmMember, CompletableFuture<Void>> underWay = new ConcurrentHashMap<>();
 
-    public Alarms(AlarmStore store, Proposals proposals, Executor timer, long self) {
+    public Alarms(AlarmStore store, Proposer proposals, Executor timer, long self) {
         this.store = store;
         this.proposals = proposals;
         this.timer = timer;

@@ -1,9 +1,13 @@
 package io.metastore.node.admission;
 
+import io.metastore.api.etcdserverpb.AlarmMember;
+import io.metastore.metrics.Meters;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.LeaderDiskStatus;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.state.Stores;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Protects the member from running out of space: keeps an eye on the size of its state and on its
@@ -35,6 +39,31 @@ public final class SpaceGuards {
         storeSize = new StoreSize(stores.engine());
         quota = new Quota(limits.quotaBytes(), storeSize, alarms);
         admission = new Admission(quota, disk, leaderDisk);
+    }
+
+    public void measure(Meters meters) {
+        meters.gauge(
+                "etcd_server_quota_backend_bytes",
+                "The quota of the store; negative for no limit.",
+                this::quotaBytes);
+        // An alarm has a meter from the first time that it is raised.
+        Set<AlarmMember> known = ConcurrentHashMap.newKeySet();
+        alarms.onChange(
+                raised ->
+                        raised.stream()
+                                .filter(known::add)
+                                .forEach(alarm -> measure(meters, alarm)));
+    }
+
+    private void measure(Meters meters, AlarmMember alarm) {
+        meters.flag(
+                "etcd_debugging_server_alarms",
+                "Whether an alarm is raised.",
+                () -> alarms.raised().contains(alarm),
+                "server_id",
+                Long.toHexString(alarm.getMemberID()),
+                "alarm_type",
+                alarm.getAlarm().name());
     }
 
     /** Refreshes sizes periodically, so that no request has to wait for that. */

@@ -40,7 +40,7 @@ import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
 import io.metastore.node.access.Caller;
 import io.metastore.node.replication.LinearizableReads;
-import io.metastore.node.replication.Proposals;
+import io.metastore.node.replication.Proposer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -53,11 +53,11 @@ import java.util.function.Supplier;
 public final class AuthService {
     private final AuthReader reader;
     private final LinearizableReads reads;
-    private final Proposals proposals;
+    private final Proposer proposals;
     private final Passwords passwords;
 
     AuthService(
-            AuthReader reader, LinearizableReads reads, Proposals proposals, Passwords passwords) {
+            AuthReader reader, LinearizableReads reads, Proposer proposals, Passwords passwords) {
         this.reader = reader;
         this.reads = reads;
         this.proposals = proposals;

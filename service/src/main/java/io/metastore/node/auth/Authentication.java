@@ -1,9 +1,10 @@
 package io.metastore.node.auth;
 
 import io.metastore.auth.AuthStore;
+import io.metastore.metrics.Meters;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LinearizableReads;
-import io.metastore.node.replication.Proposals;
+import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.NodeEnvironment;
 
 /** Creates the parts that clients sign in with and that manage users. Any thread. */
@@ -16,7 +17,7 @@ public final class Authentication {
             AuthSettings settings,
             AuthStore users,
             LinearizableReads reads,
-            Proposals proposals,
+            Proposer proposals,
             Headers headers,
             NodeEnvironment environment) {
         turns =
@@ -44,18 +45,19 @@ public final class Authentication {
         service = new AuthService(new AuthReader(users, headers), reads, proposals, passwords);
     }
 
+    public void measure(Meters meters) {
+        meters.gauge(
+                "metastore_passwords_waiting",
+                "Number of passwords that wait to be checked or hashed.",
+                turns::waiting);
+        meters.counter(
+                "metastore_passwords_rejected_total",
+                "Number of passwords rejected unchecked because too many were waiting.",
+                turns::refused);
+    }
+
     public void setWaitingPasswordsMax(int max) {
         turns.setPerClientMax(max);
-    }
-
-    /** Passwords that wait to be checked or hashed. */
-    public int passwordsWaiting() {
-        return turns.waiting();
-    }
-
-    /** Passwords that were rejected unchecked, because too many were waiting. */
-    public long passwordsRejected() {
-        return turns.refused();
     }
 
     /** Checks the credentials of clients. */

@@ -5,7 +5,7 @@ import io.metastore.auth.AuthStore;
 import io.metastore.auth.AuthWriter;
 import io.metastore.command.AuthTokenKey;
 import io.metastore.command.Command;
-import io.metastore.node.replication.Proposals;
+import io.metastore.node.replication.Proposer;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,10 +15,10 @@ import java.util.function.LongSupplier;
 /** Creates the replicated key that all members sign tokens with. Any thread. */
 final class TokenKey {
     private final AuthStore users;
-    private final Proposals proposals;
+    private final Proposer proposals;
     private final LongSupplier randomLongs;
 
-    TokenKey(AuthStore users, Proposals proposals, LongSupplier randomLongs) {
+    TokenKey(AuthStore users, Proposer proposals, LongSupplier randomLongs) {
         this.users = users;
         this.proposals = proposals;
         this.randomLongs = randomLongs;

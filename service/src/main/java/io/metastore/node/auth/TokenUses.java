@@ -4,14 +4,14 @@ import com.google.protobuf.ByteString;
 import io.metastore.auth.AuthStore;
 import io.metastore.command.AuthTokenUse;
 import io.metastore.command.Command;
-import io.metastore.node.replication.Proposals;
+import io.metastore.node.replication.Proposer;
 
 /** Tells the other members which tokens are still in use. Any thread. */
 final class TokenUses {
     private final AuthStore users;
-    private final Proposals proposals;
+    private final Proposer proposals;
 
-    TokenUses(AuthStore users, Proposals proposals) {
+    TokenUses(AuthStore users, Proposer proposals) {
         this.users = users;
         this.proposals = proposals;
     }

@@ -1,6 +1,7 @@
 package io.metastore.node.browse;
 
 import com.google.protobuf.ByteString;
+import io.metastore.metrics.Meters;
 import io.metastore.mvcc.HistoryReader;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.access.Caller;
@@ -28,6 +29,13 @@ public final class BrowseService {
         this.changes = new ChangeReader(history);
         this.restorer = restorer;
         this.nanoTime = nanoTime;
+    }
+
+    public void measure(Meters meters) {
+        meters.counter(
+                "metastore_browse_rejected_total",
+                "Number of requests to browse or search rejected because others were waiting.",
+                this::rejected);
     }
 
     /** Requests that were rejected because too many others were waiting. */

@@ -1,5 +1,6 @@
 package io.metastore.node.disk;
 
+import io.metastore.metrics.Meters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;
@@ -42,6 +43,20 @@ public final class DirectoryFigures {
         this.logDirectory = logDirectory;
         this.stateDirectory = stateDirectory;
         this.wallMillis = wallMillis;
+    }
+
+    public void measure(Meters meters) {
+        meters.gauge(
+                "metastore_log_bytes", "Bytes of the Raft log on the disk.", () -> log.bytes());
+        meters.gauge("metastore_log_files", "Files of the Raft log.", () -> log.files());
+        meters.gauge("metastore_snapshot_bytes", "Bytes of snapshots.", () -> snapshots.bytes());
+        meters.gauge(
+                "metastore_snapshot_age_seconds",
+                "Time since the latest snapshot; -1 if there is none.",
+                this::snapshotAgeSeconds);
+        meters.gauge(
+                "metastore_state_bytes", "Bytes of the state on the disk.", () -> state.bytes());
+        meters.gauge("metastore_state_files", "Files of the state.", () -> state.files());
     }
 
     public Figures log() {

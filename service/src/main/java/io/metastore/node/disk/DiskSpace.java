@@ -1,6 +1,7 @@
 package io.metastore.node.disk;
 
 import io.metastore.log.LogLine;
+import io.metastore.metrics.Meters;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
@@ -60,6 +61,18 @@ public final class DiskSpace {
         this.reserveBytes =
                 reserveBytes.orElse(Math.min(RESERVE_BYTES_MAX, totalBytes / RESERVE_FRACTION));
         refresh();
+    }
+
+    public void measure(Meters meters) {
+        meters.gauge("metastore_disk_free_bytes", "Free space on the data disk.", this::freeBytes);
+        meters.gauge(
+                "metastore_disk_reserve_bytes",
+                "Free space below which writes are rejected.",
+                this::reserveBytes);
+        meters.gauge(
+                "metastore_disk_level",
+                "0: enough space, 1: writes are rejected, 2: only reads and keepalives are accepted.",
+                () -> level().ordinal());
     }
 
     public Level level() {

@@ -1,6 +1,7 @@
 package io.metastore.node.health;
 
 import io.metastore.log.LogLine;
+import io.metastore.metrics.Meters;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.raft.Activity;
 import java.util.EnumMap;
@@ -90,6 +91,21 @@ public final class MemberHealth {
 
     public MemberHealth(NodeEnvironment environment) {
         this.environment = environment;
+    }
+
+    public void measure(Meters meters) {
+        for (Cause cause : Cause.values()) {
+            meters.flag(
+                    "metastore_member_trouble",
+                    "Whether this member is not ready because it is stuck or slow, by cause.",
+                    () -> hasTrouble(cause),
+                    "cause",
+                    cause.label());
+        }
+        meters.counter(
+                "metastore_process_paused_seconds_total",
+                "Time in which the process has not run, without pauses below 50 ms.",
+                () -> pausedNanos() / 1e9);
     }
 
     /** Must be called {@link #TICK_MILLIS} after the last call has returned. */

@@ -17,7 +17,7 @@ import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.node.access.Caller;
-import io.metastore.node.replication.Proposals;
+import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.Failures;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -30,7 +30,7 @@ import java.util.concurrent.CompletionStage;
  */
 public final class KvWriter {
     private final MvccStore store;
-    private final Proposals proposals;
+    private final Proposer proposals;
     private final ResponseBuilder answers;
     private final LargeResponseWarning warning;
 
@@ -39,7 +39,7 @@ public final class KvWriter {
 
     public KvWriter(
             MvccStore store,
-            Proposals proposals,
+            Proposer proposals,
             ResponseBuilder answers,
             int requestBytesMax,
             LargeResponseWarning warning) {

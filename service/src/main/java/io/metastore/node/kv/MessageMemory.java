@@ -1,6 +1,7 @@
 package io.metastore.node.kv;
 
 import io.metastore.api.EtcdError;
+import io.metastore.metrics.Meters;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -126,6 +127,25 @@ public final class MessageMemory {
         this.waitNanosMax = waitMillisMax * 1_000_000;
         this.stallNanosMax = stallMillisMax * 1_000_000;
         this.nanoTime = nanoTime;
+    }
+
+    public void measure(Meters meters) {
+        meters.gauge(
+                "metastore_message_memory_bytes",
+                "Memory used by requests and responses in progress.",
+                used::get);
+        meters.gauge(
+                "metastore_message_memory_limit_bytes",
+                "Maximum memory for requests and responses in progress.",
+                this::bytesMax);
+        meters.counter(
+                "metastore_message_memory_refusals_total",
+                "Number of requests rejected because the memory for messages was full.",
+                refusals::sum);
+        meters.counter(
+                "metastore_message_memory_dropped_connections_total",
+                "Number of stalled connections closed to free memory for messages.",
+                dropped::sum);
     }
 
     public long bytesMax() {

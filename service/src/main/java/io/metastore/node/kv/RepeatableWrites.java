@@ -11,6 +11,7 @@ import io.metastore.command.RequestIdentity;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
 import io.metastore.lease.LeaseStore;
+import io.metastore.metrics.Meters;
 import io.metastore.node.access.Caller;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LinearizableReads;
@@ -51,6 +52,13 @@ public final class RepeatableWrites {
         this.reads = reads;
         this.engine = engine;
         this.headers = headers;
+    }
+
+    public void measure(Meters meters) {
+        meters.gauge(
+                "metastore_remembered_requests",
+                "Number of named writes whose answers the cluster remembers.",
+                this::remembered);
     }
 
     /** The number of requests that the cluster remembers, including some that have expired. */

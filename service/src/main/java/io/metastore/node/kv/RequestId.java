@@ -2,10 +2,10 @@ package io.metastore.node.kv;
 
 import com.google.protobuf.ByteString;
 import io.metastore.command.RequestIdentity;
+import io.metastore.jdk.Digests;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.zip.CRC32C;
 
 /**
@@ -22,7 +22,7 @@ public record RequestId(String client, String request, ByteString content) {
     private static final int ID_BYTES = 16;
 
     RequestIdentity identityFor(String user) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         for (String part : new String[] {user, client, request}) {
             byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
             digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).flip());
@@ -34,13 +34,5 @@ public record RequestId(String client, String request, ByteString content) {
                 .setId(ByteString.copyFrom(digest.digest(), 0, ID_BYTES))
                 .setContent((long) content.size() << Integer.SIZE | checksum.getValue())
                 .build();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

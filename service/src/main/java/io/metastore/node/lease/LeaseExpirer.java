@@ -5,7 +5,7 @@ import io.metastore.command.LeaseClockTick;
 import io.metastore.command.LeaseExpiry;
 import io.metastore.lease.LeaseStore;
 import io.metastore.node.replication.LeaseClock;
-import io.metastore.node.replication.Proposals;
+import io.metastore.node.replication.Proposer;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,7 +29,7 @@ public final class LeaseExpirer {
     private final LeaseStore leases;
     private final LeaseClock clock;
     private final BooleanSupplier inCharge;
-    private final Proposals proposals;
+    private final Proposer proposals;
     private final Executor timer;
     private final AtomicInteger inFlight = new AtomicInteger();
 
@@ -40,7 +40,7 @@ public final class LeaseExpirer {
             LeaseStore leases,
             LeaseClock clock,
             BooleanSupplier inCharge,
-            Proposals proposals,
+            Proposer proposals,
             Executor timer) {
         this.leases = leases;
         this.clock = clock;

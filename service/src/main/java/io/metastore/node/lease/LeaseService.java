@@ -17,11 +17,12 @@ import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.metastore.apply.RequestCosts;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
+import io.metastore.metrics.Meters;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.node.access.Caller;
 import io.metastore.node.admission.Admission;
 import io.metastore.node.replication.LinearizableReads;
-import io.metastore.node.replication.Proposals;
+import io.metastore.node.replication.Proposer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
@@ -35,7 +36,7 @@ import java.util.function.Supplier;
 public final class LeaseService {
     private final LeaseReader reader;
     private final LeaseGrants grants;
-    private final Proposals proposals;
+    private final Proposer proposals;
     private final LinearizableReads reads;
     private final Admission admission;
     private final LongAdder refusals = new LongAdder();
@@ -44,7 +45,7 @@ public final class LeaseService {
     public LeaseService(
             LeaseReader reader,
             LeaseGrants grants,
-            Proposals proposals,
+            Proposer proposals,
             LinearizableReads reads,
             Admission admission) {
         this.reader = reader;
@@ -54,14 +55,16 @@ public final class LeaseService {
         this.admission = admission;
     }
 
+    public void measure(Meters meters) {
+        meters.counter(
+                "metastore_lease_refusals_total",
+                "Number of leases that were refused at max-leases.",
+                refusals::sum);
+    }
+
     /** Limits the number of leases, unless it is 0. */
     public void setMax(int leases) {
         max = leases;
-    }
-
-    /** Grants that were rejected because there were too many leases. */
-    public long refusals() {
-        return refusals.sum();
     }
 
     public CompletionStage<LeaseGrantResponse> grant(LeaseGrantRequest request, Caller caller) {

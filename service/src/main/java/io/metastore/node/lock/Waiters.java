@@ -1,5 +1,6 @@
 package io.metastore.node.lock;
 
+import io.metastore.metrics.Meters;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -14,6 +15,17 @@ public final class Waiters {
      */
     public Waiters(int max) {
         this.max = max;
+    }
+
+    public void measure(Meters meters) {
+        meters.gauge(
+                "metastore_lock_waiters",
+                "Number of requests that wait for a lock or an election, or observe one.",
+                waiting::get);
+        meters.counter(
+                "metastore_lock_waiters_rejected_total",
+                "Number of these requests rejected because too many were waiting.",
+                rejected::sum);
     }
 
     public void setMax(int max) {
@@ -37,10 +49,5 @@ public final class Waiters {
     /** The number of requests that wait now. */
     public int waiting() {
         return waiting.get();
-    }
-
-    /** The number of requests rejected so far. */
-    public long rejected() {
-        return rejected.sum();
     }
 }

@@ -4,7 +4,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.command.Command;
-import io.metastore.node.replication.Proposals;
+import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.TaskScheduler;
 import java.util.function.BooleanSupplier;
@@ -18,7 +18,7 @@ final class AutoCompaction {
 
     private final LongSupplier revision;
     private final BooleanSupplier inCharge;
-    private final Proposals proposals;
+    private final Proposer proposals;
     private final TaskScheduler timer;
 
     private AutoCompactionSettings settings;
@@ -31,7 +31,7 @@ final class AutoCompaction {
             AutoCompactionSettings settings,
             LongSupplier revision,
             BooleanSupplier inCharge,
-            Proposals proposals,
+            Proposer proposals,
             TaskScheduler timer) {
         this.revision = revision;
         this.inCharge = inCharge;

@@ -2,7 +2,7 @@ package io.metastore.node.maintenance;
 
 import io.metastore.mvcc.MvccStore;
 import io.metastore.node.admission.Admission;
-import io.metastore.node.replication.Proposals;
+import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.NodeEnvironment;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -22,7 +22,7 @@ public final class Compaction {
             CompactionSettings settings,
             MvccStore keys,
             BooleanSupplier inCharge,
-            Proposals proposals,
+            Proposer proposals,
             NodeEnvironment environment) {
         runner =
                 new CompactionRunner(
@@ -51,7 +51,7 @@ public final class Compaction {
         runner.wake();
     }
 
-    public CompactionService service(Admission admission, Proposals proposals) {
+    public CompactionService service(Admission admission, Proposer proposals) {
         return new CompactionService(admission, proposals, runner);
     }
 

@@ -6,17 +6,17 @@ import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
 import io.metastore.node.access.Caller;
 import io.metastore.node.admission.Admission;
-import io.metastore.node.replication.Proposals;
+import io.metastore.node.replication.Proposer;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Compacts the history when a client asks for it. Any thread. */
 public final class CompactionService {
     private final Admission admission;
-    private final Proposals proposals;
+    private final Proposer proposals;
     private final CompactionRunner runner;
 
-    CompactionService(Admission admission, Proposals proposals, CompactionRunner runner) {
+    CompactionService(Admission admission, Proposer proposals, CompactionRunner runner) {
         this.admission = admission;
         this.proposals = proposals;
         this.runner = runner;

@@ -7,6 +7,7 @@ import io.metastore.api.etcdserverpb.HashKVResponse;
 import io.metastore.api.etcdserverpb.HashRequest;
 import io.metastore.api.etcdserverpb.HashResponse;
 import io.metastore.auth.PermissionCheck;
+import io.metastore.metrics.Buckets;
 import io.metastore.mvcc.hash.HashAnswer;
 import io.metastore.mvcc.hash.StoreHash;
 import io.metastore.mvcc.hash.StoreHasher;
@@ -37,6 +38,8 @@ public final class HashService {
     private final Headers headers;
     private final CorruptionGuard guard;
     private final NodeEnvironment environment;
+    private final LongConsumer stateHashes;
+    private final LongConsumer historyHashes;
     private final Semaphore room = new Semaphore(REQUESTS_MAX);
 
     public HashService(
@@ -48,6 +51,20 @@ public final class HashService {
         this.headers = headers;
         this.guard = guard;
         this.environment = environment;
+        stateHashes =
+                environment
+                        .meters()
+                        .durations(
+                                "etcd_mvcc_hash_duration_seconds",
+                                "Duration of hashing all data.",
+                                Buckets.HUNDREDTHS_OF_SECONDS);
+        historyHashes =
+                environment
+                        .meters()
+                        .durations(
+                                "etcd_mvcc_hash_rev_duration_seconds",
+                                "Duration of hashing the history up to a revision.",
+                                Buckets.HUNDREDTHS_OF_SECONDS);
     }
 
     /** The hash of the history at a revision, the same number as etcd's. */
@@ -56,9 +73,7 @@ public final class HashService {
                 request,
                 PermissionCheck::root,
                 () ->
-                        compute(
-                                        () -> hasher.at(request.getRevision()),
-                                        environment.durations().hashRevisionNanos())
+                        compute(() -> hasher.at(request.getRevision()), historyHashes)
                                 .thenApplyAsync(this::response, caller.executor()));
     }
 
@@ -68,7 +83,7 @@ public final class HashService {
                 request,
                 PermissionCheck::root,
                 () ->
-                        compute(hasher::ofState, environment.durations().hashNanos())
+                        compute(hasher::ofState, stateHashes)
                                 .thenApplyAsync(this::stateResponse, caller.executor()));
     }
 
@@ -103,8 +118,7 @@ public final class HashService {
      * Completes on the thread that computed.
      */
     CompletionStage<HashAnswer> computed(long revision) {
-        return compute(
-                () -> hasher.computedAt(revision), environment.durations().hashRevisionNanos());
+        return compute(() -> hasher.computedAt(revision), historyHashes);
     }
 
     /** The hashes that the last compactions recorded. */

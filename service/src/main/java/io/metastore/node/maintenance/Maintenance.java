@@ -1,6 +1,6 @@
 package io.metastore.node.maintenance;
 
-import io.metastore.node.disk.DirectoryFigures;
+import io.metastore.metrics.Meters;
 import io.metastore.node.runtime.TaskScheduler;
 
 /** The work on the state besides reads and writes. Any thread. */
@@ -9,16 +9,31 @@ public record Maintenance(
         Defragmentation defragmentation,
         HashService hashes,
         BackupService backups,
-        DirectoryFigures directories,
         RevisionTimes revisionTimes,
         QuotaWarning quotaWarning) {
-    /** How often the files of the data directory are counted. */
-    static final long DIRECTORY_TICK_MILLIS = 10_000;
-
     public void start(TaskScheduler background) {
-        background.every(DIRECTORY_TICK_MILLIS, directories::refresh);
+
         background.every(RevisionTimes.TICK_MILLIS, revisionTimes::sample);
         background.every(QuotaWarning.TICK_MILLIS, quotaWarning::tick);
         compaction.start();
+    }
+
+    public void measure(Meters meters) {
+        meters.gauge(
+                "metastore_history_percent",
+                "Share of the keys' data that a compaction can remove; -1 unless the quota is almost full.",
+                () -> quotaWarning.historyPercent().orElse(-1));
+        meters.flag(
+                "etcd_disk_defrag_inflight",
+                "Whether a defragmentation is running.",
+                defragmentation::isRunning);
+        meters.counter(
+                "etcd_debugging_mvcc_db_compaction_keys_total",
+                "Number of versions removed by compactions.",
+                compaction::removedVersions);
+        meters.flag(
+                "metastore_compaction_running",
+                "Whether a compaction is running.",
+                compaction::isRunning);
     }
 }

@@ -7,6 +7,7 @@ import io.metastore.command.LastReplacement;
 import io.metastore.member.Identity;
 import io.metastore.member.MemberStore;
 import io.metastore.member.MemberView;
+import io.metastore.metrics.Meters;
 import io.metastore.peer.ClusterResponse;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,14 @@ public final class ClusterView {
         this.learner = isLearner(view);
     }
 
+    void measure(Meters meters) {
+        meters.flag("etcd_server_is_learner", "Whether this member is a learner.", this::isLearner);
+        meters.gauge(
+                "metastore_leader_priority",
+                "The leader priority of this member.",
+                this::leaderPriority);
+    }
+
     /** Reads the applied member list again. */
     void refresh() {
         MemberView applied = read();
@@ -63,7 +72,7 @@ public final class ClusterView {
     }
 
     /** The ids of the members that the alarm CORRUPT names. */
-    List<Long> corruptMembers() {
+    public List<Long> corruptMembers() {
         return corruptMembers;
     }
 
@@ -94,7 +103,7 @@ public final class ClusterView {
         return view.members();
     }
 
-    Optional<Member> member(long id) {
+    public Optional<Member> member(long id) {
         return members().stream().filter(member -> member.getID() == id).findFirst();
     }
 
@@ -127,21 +136,21 @@ public final class ClusterView {
     }
 
     /** Whether this member has been removed from the list for good. */
-    boolean isRemoved() {
+    public boolean isRemoved() {
         return view.removed();
     }
 
     /** Whether a member has been removed from the list for good; reads the applied state. */
-    boolean isRemoved(long id) {
+    public boolean isRemoved(long id) {
         return store.view(id).removed();
     }
 
     /** The last automatic repair; reads the applied state. */
-    LastReplacement lastReplacement() {
+    public LastReplacement lastReplacement() {
         return store.lastReplacement();
     }
 
-    long clusterId() {
+    public long clusterId() {
         return identity.clusterId();
     }
 
@@ -149,7 +158,7 @@ public final class ClusterView {
      * Whether this member has applied everything that was in the log when it started. Until then
      * the list may be an old one.
      */
-    boolean isCurrent() {
+    public boolean isCurrent() {
         return current;
     }
 
@@ -161,7 +170,7 @@ public final class ClusterView {
      * Describes the cluster to another process. Only applied members count: the list that this
      * member was started with may have changed since.
      */
-    ClusterResponse describe() {
+    public ClusterResponse describe() {
         return ClusterResponse.newBuilder()
                 .setClusterId(identity.clusterId())
                 .addAllMembers(store.members())

@@ -2,6 +2,7 @@ package io.metastore.node.membership;
 
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.log.LogLine;
+import io.metastore.metrics.Meters;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.Leadership.Leader;
 import io.metastore.node.runtime.NodeEnvironment;
@@ -66,6 +67,17 @@ public final class LeaderPlacement {
         this.leadership = leadership;
         this.handOver = handOver;
         this.environment = environment;
+    }
+
+    void measure(Meters meters) {
+        meters.counter(
+                "metastore_leader_priority_transfers_total",
+                "Number of times that this member has handed over to one with a higher priority.",
+                transfers::get);
+        meters.counter(
+                "metastore_leader_priority_transfer_failures_total",
+                "Number of times that a member with a higher priority did not take over.",
+                failures::get);
     }
 
     /** A client has made this member the leader of a term. */

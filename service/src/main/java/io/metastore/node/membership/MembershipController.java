@@ -1,6 +1,7 @@
 package io.metastore.node.membership;
 
 import io.metastore.api.etcdserverpb.AlarmMember;
+import io.metastore.metrics.Meters;
 import io.metastore.node.health.MemberHealth;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.Leadership;
@@ -75,6 +76,13 @@ public final class MembershipController {
         stepAside = new StepAside(cluster, health, ownHealth, leadership, consensus, environment);
     }
 
+    public void measure(Meters meters) {
+        cluster.measure(meters);
+        placement.measure(meters);
+        ownHealth.measure(meters);
+        stepAside.measure(meters);
+    }
+
     private CompletionStage<Void> moveTo(long successor) {
         return transfer.move(successor, rules.timeoutMillis());
     }
@@ -143,9 +151,8 @@ public final class MembershipController {
                 new LearnerPromotion(inquiry, proposals, configuration));
     }
 
-    public AutoRepair repair(AutoRepair.Parts parts) {
-        return new AutoRepair(
-                rules.autoRepair(), cluster, health, consensus, leadership, parts, environment);
+    public PeerHealth peerHealth() {
+        return health;
     }
 
     private long unixSeconds() {
@@ -173,10 +180,6 @@ public final class MembershipController {
     /** Whether this member can do its work. */
     public MemberHealth ownHealth() {
         return ownHealth;
-    }
-
-    public StepAside stepAside() {
-        return stepAside;
     }
 
     public LeaderPlacement placement() {

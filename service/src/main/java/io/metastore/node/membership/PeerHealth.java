@@ -23,12 +23,12 @@ import java.util.stream.Stream;
  * Which of the other members respond, since when, and how much of the log they have applied. Each
  * is asked every {@link #TICK_MILLIS}. The watchdog thread asks, any thread reads.
  */
-final class PeerHealth {
+public final class PeerHealth {
     /** How often a member is asked, unless it still owes the previous response. */
     static final long TICK_MILLIS = 500;
 
     /** How long a member must have responded without a gap to count as healthy. */
-    static final long HEALTHY_MILLIS = 5000;
+    public static final long HEALTHY_MILLIS = 5000;
 
     private static final Comparator<Contact> BEST_LAST =
             Comparator.comparingInt(Contact::preference).thenComparingLong(Contact::appliedIndex);
@@ -166,7 +166,7 @@ final class PeerHealth {
     }
 
     /** Whether the member responded to the last request. */
-    boolean isActive(long id) {
+    public boolean isActive(long id) {
         return contacts.containsKey(id);
     }
 
@@ -179,7 +179,7 @@ final class PeerHealth {
     }
 
     /** The last responses of the healthy members, by id. */
-    Map<Long, ProgressResponse> healthy() {
+    public Map<Long, ProgressResponse> healthy() {
         Map<Long, ProgressResponse> healthy = new HashMap<>();
         contacts.forEach((id, contact) -> healthy.put(id, contact.progress()));
         healthy.keySet().removeIf(id -> !isHealthy(id));

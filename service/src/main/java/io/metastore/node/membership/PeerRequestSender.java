@@ -31,6 +31,9 @@ import java.util.concurrent.CompletionStage;
  * answer in time or does not know the request. Any thread.
  */
 public final class PeerRequestSender {
+    /** The leader goes on with a repair that takes longer, and tells the result later. */
+    public static final int REPAIR_MILLIS_MAX = 5000;
+
     /** Time that a member has for a response that it need not compute. */
     static final long RESPONSE_MILLIS_MAX = 1000;
 
@@ -141,12 +144,12 @@ public final class PeerRequestSender {
     }
 
     /** Asks the leader to replace this member. */
-    CompletionStage<RepairResponse> repair(long leaderId, RepairRequest request) {
+    public CompletionStage<RepairResponse> repair(long leaderId, RepairRequest request) {
         return send(
                 leaderId,
                 PeerRequest.newBuilder().setRepair(request),
                 RepairResponse.parser(),
-                RepairInquiry.RESPONSE_MILLIS_MAX);
+                REPAIR_MILLIS_MAX);
     }
 
     /** Lets a member count its traffic for the interval of the request. */

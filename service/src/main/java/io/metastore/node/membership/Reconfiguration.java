@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * and takes the step that {@link ReconfigurationPlan} returns. A failed step is not remembered; the
  * next comparison finds what is left to do. Runs on the timer, one step at a time.
  */
-final class Reconfiguration {
+public final class Reconfiguration {
     /** How often the leader compares while member list and configuration differ. */
     static final long TICK_MILLIS = 100;
 
@@ -90,7 +90,7 @@ final class Reconfiguration {
         return CompletableFuture.completedStage(agrees(now.members(), configuration));
     }
 
-    static boolean agrees(List<Member> members, GroupConfiguration configuration) {
+    public static boolean agrees(List<Member> members, GroupConfiguration configuration) {
         Set<Long> voters = new HashSet<>();
         Set<Long> learners = new HashSet<>();
         members.forEach(m -> (m.getIsLearner() ? learners : voters).add(m.getID()));

@@ -7,7 +7,7 @@ import java.util.List;
  * etcd's rule that a majority of the future voters must have started. A member has started when it
  * has published its name. Pure.
  */
-final class StartedMembers {
+public final class StartedMembers {
     private StartedMembers() {}
 
     /**
@@ -29,7 +29,7 @@ final class StartedMembers {
         return isMajority(started(remaining), remaining.size());
     }
 
-    static boolean hasStarted(Member member) {
+    public static boolean hasStarted(Member member) {
         return !member.getName().isEmpty();
     }
 

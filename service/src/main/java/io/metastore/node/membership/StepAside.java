@@ -2,6 +2,7 @@ package io.metastore.node.membership;
 
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.log.LogLine;
+import io.metastore.metrics.Meters;
 import io.metastore.node.health.MemberHealth;
 import io.metastore.node.health.Surroundings;
 import io.metastore.node.replication.Leadership;
@@ -62,6 +63,13 @@ public final class StepAside {
         this.leadership = leadership;
         this.consensus = consensus;
         this.environment = environment;
+    }
+
+    void measure(Meters meters) {
+        meters.counter(
+                "metastore_leader_trouble_handovers_total",
+                "Number of times that this member has given up the leadership because of a trouble.",
+                handovers::get);
     }
 
     /** How often this member has begun to give up the leadership because of a trouble. */

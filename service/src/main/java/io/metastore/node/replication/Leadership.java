@@ -1,6 +1,7 @@
 package io.metastore.node.replication;
 
 import io.metastore.api.EtcdError;
+import io.metastore.metrics.Meters;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,6 +35,15 @@ public final class Leadership {
         this.nanoTime = nanoTime;
         this.electionTimeoutNanos = electionTimeoutMillis * 1_000_000;
         this.electedNanos = nanoTime.getAsLong() - 2 * electionTimeoutNanos;
+    }
+
+    public void measure(Meters meters) {
+        meters.flag("etcd_server_has_leader", "Whether a leader is known.", this::isKnown);
+        meters.flag("etcd_server_is_leader", "Whether this member leads.", this::isSelf);
+        meters.counter(
+                "etcd_server_leader_changes_seen_total",
+                "Number of leader changes seen.",
+                changes::get);
     }
 
     public Leader leader() {

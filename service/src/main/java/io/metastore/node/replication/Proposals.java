@@ -7,6 +7,7 @@ import io.metastore.apply.Answers;
 import io.metastore.apply.ClientWrites;
 import io.metastore.apply.Outcome;
 import io.metastore.command.Command;
+import io.metastore.metrics.Meters;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.node.replication.EntriesInFlight.ProposedEntry;
 import io.metastore.node.runtime.Failures;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Any thread submits, the apply thread completes, the timer retries.
  */
-public final class Proposals {
+public final class Proposals implements Proposer {
     private final long proposerId;
     private final ProposalLimits limits;
     private final Leadership leadership;
@@ -72,27 +73,14 @@ public final class Proposals {
         leadership.onChange(leader -> leaderChanged(leader.memberId()));
     }
 
-    /**
-     * Proposes a command of this member itself.
-     *
-     * @param executor where the stage completes, with the response or an {@code EtcdException}
-     */
-    public CompletionStage<Message> submit(Command command, Executor executor) {
-        return submit(command, executor, RequestTrace.NONE);
+    public void measure(Meters meters) {
+        meters.gauge(
+                "etcd_server_proposals_pending", "Number of proposals in progress.", this::pending);
+        meters.counter(
+                "etcd_server_proposals_failed_total", "Number of failed proposals.", failed::sum);
     }
 
-    /** The same on behalf of a client, whose trace shows the phases of the command. */
-    public CompletionStage<Message> submit(Command command, Executor executor, RequestTrace trace) {
-        return submit(command, AnswerRoom.UNBOUNDED, "", executor, trace);
-    }
-
-    /**
-     * Proposes a command of a client.
-     *
-     * @param room limits the size of the response, which may show more than the command contains;
-     *     called by the apply thread
-     * @param client the IP address; clients take turns
-     */
+    @Override
     public CompletionStage<Message> submit(
             Command command,
             AnswerRoom room,
@@ -161,7 +149,7 @@ public final class Proposals {
         return failed.sum();
     }
 
-    /** Whether there is a leader to send commands to. */
+    @Override
     public boolean isLeaderKnown() {
         return leadership.isKnown();
     }

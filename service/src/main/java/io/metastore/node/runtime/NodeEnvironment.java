@@ -1,5 +1,6 @@
 package io.metastore.node.runtime;
 
+import io.metastore.metrics.Meters;
 import java.security.SecureRandom;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
@@ -12,7 +13,7 @@ import java.util.function.LongSupplier;
  * @param wallMillis milliseconds since 1970
  * @param randomLongs numbers that no other node draws, and that this one has not drawn before a
  *     restart
- * @param durations receives the durations of commits, snapshots and hashes
+ * @param meters takes the figures that the parts declare
  * @param events receives what operators should know
  */
 public record NodeEnvironment(
@@ -20,7 +21,7 @@ public record NodeEnvironment(
         LongSupplier nanoTime,
         LongSupplier wallMillis,
         LongSupplier randomLongs,
-        NodeDurations durations,
+        Meters meters,
         NodeEvents events) {
     private static final int WORKER_THREADS = 2;
 
@@ -30,13 +31,13 @@ public record NodeEnvironment(
      * @param waitingSearchesMax requests for lists and searches that may wait for a thread
      */
     public static NodeEnvironment ofThisMachine(
-            int waitingSearchesMax, NodeDurations durations, NodeEvents events) {
+            int waitingSearchesMax, Meters meters, NodeEvents events) {
         return new NodeEnvironment(
                 new NodeThreads(WORKER_THREADS, waitingSearchesMax),
                 System::nanoTime,
                 System::currentTimeMillis,
                 new SecureRandom()::nextLong,
-                durations,
+                meters,
                 events);
     }
 

@@ -5,6 +5,7 @@ import io.metastore.apply.Entry;
 import io.metastore.apply.EntryResult;
 import io.metastore.apply.Outcome;
 import io.metastore.command.Command;
+import io.metastore.metrics.Meters;
 import io.metastore.mvcc.Change;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -23,12 +24,44 @@ public final class NodeStats {
     private final LongAdder learnersPromoted = new LongAdder();
     private final LongAdder barriersFailed = new LongAdder();
     private final LongAdder barriersSlow = new LongAdder();
-    private final LongAdder slowApplies = new LongAdder();
+
     private final RequestTimes times;
     private volatile boolean loadingSnapshot;
 
     public NodeStats(LongSupplier nanoTime) {
         times = new RequestTimes(nanoTime);
+    }
+
+    public void measure(Meters meters) {
+        meters.counter("etcd_mvcc_put_total", "Puts of this member.", puts::sum);
+        meters.counter("etcd_mvcc_delete_total", "Deletes of this member.", deletes::sum);
+        meters.counter("etcd_mvcc_range_total", "Ranges read by this member.", ranges::sum);
+        meters.counter("etcd_mvcc_txn_total", "Transactions of this member.", txns::sum);
+        meters.gauge(
+                "etcd_debugging_mvcc_total_put_size_in_bytes",
+                "The bytes put so far.",
+                putBytes::sum);
+        meters.counter("etcd_debugging_lease_granted_total", "Leases granted.", leasesGranted::sum);
+        meters.counter("etcd_debugging_lease_renewed_total", "Leases renewed.", leasesRenewed::sum);
+        meters.counter("etcd_debugging_lease_revoked_total", "Leases revoked.", leasesRevoked::sum);
+        meters.counter(
+                "etcd_debugging_server_lease_expired_total", "Leases expired.", leasesExpired::sum);
+        meters.counter(
+                "etcd_server_learner_promote_successes",
+                "Number of promoted learners.",
+                learnersPromoted::sum);
+        meters.counter(
+                "etcd_server_read_indexes_failed_total",
+                "Number of failed read index requests.",
+                barriersFailed::sum);
+        meters.counter(
+                "etcd_server_slow_read_indexes_total",
+                "Number of read index requests that took longer than half a second.",
+                barriersSlow::sum);
+        meters.flag(
+                "etcd_server_snapshot_apply_in_progress_total",
+                "Whether a snapshot is being applied.",
+                () -> loadingSnapshot);
     }
 
     public void applied(Entry entry, EntryResult result) {
@@ -77,10 +110,6 @@ public final class NodeStats {
         loadingSnapshot = begins;
     }
 
-    public void slowApply() {
-        slowApplies.increment();
-    }
-
     public long puts() {
         return puts.sum();
     }
@@ -93,56 +122,16 @@ public final class NodeStats {
         return ranges.sum();
     }
 
-    public long txns() {
-        return txns.sum();
-    }
-
-    /** Bytes of keys and values put. */
-    public long putBytes() {
-        return putBytes.sum();
-    }
-
-    public long leasesGranted() {
-        return leasesGranted.sum();
-    }
-
-    public long leasesRenewed() {
-        return leasesRenewed.sum();
-    }
-
-    public long leasesRevoked() {
-        return leasesRevoked.sum();
-    }
-
     public long leasesExpired() {
         return leasesExpired.sum();
-    }
-
-    public long learnersPromoted() {
-        return learnersPromoted.sum();
     }
 
     public long barriersFailed() {
         return barriersFailed.sum();
     }
 
-    /** Read barriers that took longer than the interval after which they are retried. */
-    public long barriersSlow() {
-        return barriersSlow.sum();
-    }
-
-    /** Whether the state is being replaced by a snapshot. */
-    public boolean isLoadingSnapshot() {
-        return loadingSnapshot;
-    }
-
     /** How long commands and ranges took. */
     public RequestTimes times() {
         return times;
-    }
-
-    /** Entries that took longer to apply than the settings allow without a warning. */
-    public long slowApplies() {
-        return slowApplies.sum();
     }
 }

@@ -1,16 +1,15 @@
 package io.metastore.node.runtime;
 
 import io.metastore.api.EtcdError;
+import io.metastore.jdk.Threads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionHandler;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** The threads of a node in production. */
 final class NodeThreads implements NodeExecutors {
@@ -31,7 +30,7 @@ final class NodeThreads implements NodeExecutors {
     private final ExecutorService hashes = single("metastore-hash");
     private final ScheduledExecutorService passwords = scheduled("metastore-password");
     private final ExecutorService backups =
-            Executors.newCachedThreadPool(named("metastore-backup"));
+            Executors.newCachedThreadPool(Threads.numbered("metastore-backup"));
     private final ExecutorService browsing;
     private final ExecutorService workers;
 
@@ -147,11 +146,11 @@ final class NodeThreads implements NodeExecutors {
     }
 
     private static ScheduledExecutorService scheduled(String name) {
-        return Executors.newSingleThreadScheduledExecutor(named(name));
+        return Executors.newSingleThreadScheduledExecutor(Threads.numbered(name));
     }
 
     private static ExecutorService single(String name) {
-        return Executors.newSingleThreadExecutor(named(name));
+        return Executors.newSingleThreadExecutor(Threads.numbered(name));
     }
 
     private static ExecutorService pool(
@@ -162,16 +161,7 @@ final class NodeThreads implements NodeExecutors {
                 0,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(waitingMax),
-                named(name),
+                Threads.numbered(name),
                 full);
-    }
-
-    private static ThreadFactory named(String name) {
-        AtomicInteger count = new AtomicInteger();
-        return task -> {
-            Thread thread = new Thread(task, name + "-" + count.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        };
     }
 }

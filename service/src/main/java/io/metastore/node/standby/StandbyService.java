@@ -14,7 +14,7 @@ import io.metastore.command.StandbyOutcome;
 import io.metastore.node.access.Caller;
 import io.metastore.node.admission.Admission;
 import io.metastore.node.replication.LinearizableReads;
-import io.metastore.node.replication.Proposals;
+import io.metastore.node.replication.Proposer;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
@@ -30,14 +30,14 @@ public final class StandbyService {
     private static final int HEAP_SHARE = 8;
 
     private final StandbyStatus status;
-    private final Proposals proposals;
+    private final Proposer proposals;
     private final LinearizableReads reads;
     private final Admission admission;
     private final LongSupplier randomLongs;
 
     public StandbyService(
             StandbyStatus status,
-            Proposals proposals,
+            Proposer proposals,
             LinearizableReads reads,
             Admission admission,
             LongSupplier randomLongs) {

@@ -7,8 +7,11 @@ import io.metastore.apply.StandbyOutcomes;
 import io.metastore.engine.Snapshot;
 import io.metastore.level.Level;
 import io.metastore.log.LogLine;
+import io.metastore.metrics.Meters;
 import io.metastore.node.runtime.NodeEvents;
 import io.metastore.node.state.Stores;
+import java.util.List;
+import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -34,6 +37,29 @@ public final class StandbyStatus {
         this.importBytesMax =
                 Math.max(1, Math.min(IMPORT_BYTES_MAX, requestBytesMax - OVERHEAD_BYTES));
         this.wallMillis = wallMillis;
+    }
+
+    public void measure(Meters meters) {
+        for (Mode mode : List.of(Mode.PRIMARY, Mode.LOADING, Mode.STANDBY)) {
+            meters.flag(
+                    "metastore_standby_mode",
+                    "1 for the mode that the cluster is in.",
+                    () -> now().getState().getMode() == mode,
+                    "mode",
+                    mode.name().toLowerCase(Locale.ROOT));
+        }
+        meters.gauge(
+                "metastore_standby_lag_seconds",
+                "Age of the newest moment of the primary that the standby has; 0 in a primary.",
+                () -> now().getLagMillis() / 1e3);
+        meters.gauge(
+                "metastore_standby_lag_revisions",
+                "Revisions that the follower has seen at the primary, and the standby lacks.",
+                () -> now().getLagRevisions());
+        meters.gauge(
+                "metastore_standby_waiting_bytes",
+                "Size of the parts of a large revision that wait for the last one.",
+                () -> now().getState().getWaitingBytes());
     }
 
     public StandbyStatusResponse now() {

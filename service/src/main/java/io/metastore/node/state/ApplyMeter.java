@@ -6,9 +6,12 @@ import io.metastore.apply.Outcome;
 import io.metastore.command.Command;
 import io.metastore.engine.WriteBatch;
 import io.metastore.events.SlowWork;
+import io.metastore.metrics.Buckets;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeStats;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import org.jboss.logging.Logger;
 
 /**
@@ -22,6 +25,8 @@ public final class ApplyMeter {
     private final NodeEnvironment environment;
     private volatile long slowNanos;
     private final SlowWork slow;
+    private final LongConsumer commits;
+    private final LongAdder slowEntries;
 
     /**
      * @param slowNanos how long an entry may take before it counts as slow
@@ -29,6 +34,20 @@ public final class ApplyMeter {
     public ApplyMeter(NodeStats stats, NodeEnvironment environment, long slowNanos) {
         this.stats = stats;
         this.environment = environment;
+        commits =
+                environment
+                        .meters()
+                        .durations(
+                                "etcd_disk_backend_commit_duration_seconds",
+                                "Duration of commits to the store.",
+                                Buckets.MILLIS);
+        slowEntries =
+                environment
+                        .meters()
+                        .count(
+                                "etcd_server_slow_apply_total",
+                                "Number of entries that took long to apply.");
+
         this.slowNanos = slowNanos;
         this.slow =
                 new SlowWork(
@@ -56,7 +75,7 @@ public final class ApplyMeter {
     void commit(WriteBatch batch) {
         long startNanos = nanoTime();
         batch.commit();
-        environment.durations().commitNanos().accept(nanoTime() - startNanos);
+        commits.accept(nanoTime() - startNanos);
     }
 
     void applied(Entry entry, EntryResult result) {
@@ -67,7 +86,7 @@ public final class ApplyMeter {
     void finished(long startNanos) {
         long tookNanos = nanoTime() - startNanos;
         if (tookNanos > slowNanos) {
-            stats.slowApply();
+            slowEntries.increment();
             slow.took(tookNanos).ifPresent(line -> line.to(LOG));
         }
     }

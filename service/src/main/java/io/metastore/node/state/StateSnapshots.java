@@ -2,6 +2,8 @@ package io.metastore.node.state;
 
 import io.metastore.engine.SnapshotSource;
 import io.metastore.log.LogLine;
+import io.metastore.metrics.Buckets;
+import io.metastore.metrics.Meters;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeStats;
 import io.metastore.raft.Consensus;
@@ -9,6 +11,7 @@ import io.metastore.raft.Role;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongConsumer;
 
 /**
  * Requests snapshots of the state when {@link SnapshotPolicy} says so, writes them and loads them.
@@ -23,6 +26,7 @@ public final class StateSnapshots {
     private final Consensus consensus;
     private final NodeStats stats;
     private final NodeEnvironment environment;
+    private final LongConsumer durations;
 
     /**
      * @param entriesMin log entries after which a snapshot is due
@@ -38,6 +42,15 @@ public final class StateSnapshots {
         this.consensus = consensus;
         this.stats = stats;
         this.environment = environment;
+        durations = durations(environment.meters());
+    }
+
+    /** Backups count as snapshots, as in etcd. */
+    public static LongConsumer durations(Meters meters) {
+        return meters.durations(
+                "etcd_disk_backend_snapshot_duration_seconds",
+                "Duration of writing a snapshot.",
+                Buckets.SNAPSHOTS);
     }
 
     void applied(int entryBytes) {
@@ -62,10 +75,7 @@ public final class StateSnapshots {
     private void write(Runnable writing) {
         long startNanos = environment.nanoTime().getAsLong();
         writing.run();
-        environment
-                .durations()
-                .snapshotNanos()
-                .accept(environment.nanoTime().getAsLong() - startNanos);
+        durations.accept(environment.nanoTime().getAsLong() - startNanos);
     }
 
     /** The disk had no room for a snapshot. Any thread. */

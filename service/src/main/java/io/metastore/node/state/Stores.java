@@ -4,10 +4,12 @@ import io.metastore.alarm.AlarmStore;
 import io.metastore.apply.StateStores;
 import io.metastore.auth.AuthStore;
 import io.metastore.engine.Engine;
+import io.metastore.engine.Keyspace;
 import io.metastore.engine.StateStorage;
 import io.metastore.lease.LeaseStore;
 import io.metastore.level.LevelStore;
 import io.metastore.member.MemberStore;
+import io.metastore.metrics.Meters;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.standby.StandbyStore;
@@ -56,5 +58,35 @@ public record Stores(StateStorage storage, StateStores state) {
 
     public Engine engine() {
         return storage.engine();
+    }
+
+    public void measure(Meters meters) {
+        meters.gauge(
+                "etcd_debugging_mvcc_current_revision", "The current revision.", keys()::revision);
+        meters.gauge(
+                "etcd_debugging_mvcc_compact_revision",
+                "The revision of the last compaction.",
+                keys()::compactRevision);
+        meters.gauge("etcd_debugging_mvcc_keys_total", "Keys in the store.", this::keyCount);
+        meters.gauge("metastore_leases", "Leases that have not expired.", leases()::count);
+        meters.gauge(
+                "etcd_mvcc_db_total_size_in_bytes", "The size of the store.", engine()::sizeBytes);
+        meters.gauge(
+                "etcd_mvcc_db_total_size_in_use_in_bytes",
+                "The size of the data in the store.",
+                engine()::sizeInUseBytes);
+        meters.gauge(
+                "metastore_state_native_memory_bytes",
+                "Memory outside the heap for the state; rocksdb-memory-bytes bounds caches and write buffers.",
+                engine()::nativeMemoryBytes);
+        meters.gauge(
+                "etcd_debugging_auth_revision",
+                "The revision of users and roles.",
+                () -> auth().state().revision());
+    }
+
+    /** The number of existing keys. */
+    public long keyCount() {
+        return engine().count(Keyspace.LATEST, new byte[0], null);
     }
 }

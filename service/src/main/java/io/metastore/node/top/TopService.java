@@ -8,6 +8,7 @@ import io.metastore.api.admin.TopResponse;
 import io.metastore.api.admin.Vitals;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.auth.PermissionCheck;
+import io.metastore.metrics.Meters;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.PeerRequestSender;
@@ -73,6 +74,13 @@ public final class TopService {
         this.reserve = timers.reserve();
     }
 
+    public void measure(Meters meters) {
+        meters.gauge(
+                "metastore_top_measurements",
+                "Number of measurements of the traffic that run on this member.",
+                traffic::measurements);
+    }
+
     /** The meter comes from outside, because the node knows neither its process nor its calls. */
     public void measureVitalsWith(VitalsMeter meter) {
         vitals = meter;
@@ -89,11 +97,6 @@ public final class TopService {
     /** Counts the traffic of this member. The only member in the response tells its state. */
     public CompletionStage<TopResponse> measure(TopRequest request) {
         return begin(request).orElseGet(() -> CompletableFuture.completedFuture(only(State.BUSY)));
-    }
-
-    /** The measurements that run on this member. */
-    public long running() {
-        return traffic.measurements();
     }
 
     /** Measurements that were rejected because too many others ran. */

@@ -1,8 +1,10 @@
 package io.metastore.node.upgrade;
 
 import com.google.protobuf.Message;
+import io.metastore.api.EtcdVersion;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.FinishUpgradeResponse;
+import io.metastore.api.admin.Program;
 import io.metastore.api.admin.UpgradeStatusRequest;
 import io.metastore.api.admin.UpgradeStatusResponse;
 import io.metastore.api.admin.VersionRequest;
@@ -15,6 +17,7 @@ import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.level.ThisProgram;
 import io.metastore.member.Identity;
+import io.metastore.metrics.Meters;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.PeerRequestSender;
@@ -59,6 +62,38 @@ public final class UpgradeService {
         this.consensus = consensus;
         this.requests = new PeerRequestSender(consensus);
         this.proposals = proposals;
+    }
+
+    public void measure(Meters meters) {
+        Program program = version().getProgram();
+        meters.flag(
+                "metastore_build_info",
+                "The version of MetaStore that this member runs.",
+                () -> true,
+                "version",
+                program.getVersion(),
+                "commit",
+                program.getCommit());
+        meters.gauge(
+                "metastore_cluster_level",
+                "The level of the cluster, as far as this member has applied the log.",
+                () -> version().getLevel());
+        meters.gauge(
+                "metastore_highest_level",
+                "The highest level that the program of this member can run at.",
+                program::getHighestLevel);
+        meters.flag(
+                "etcd_server_version",
+                "The etcd version that this member implements.",
+                () -> true,
+                "server_version",
+                EtcdVersion.RELEASE);
+        meters.flag(
+                "etcd_cluster_version",
+                "The etcd version that all members support.",
+                () -> true,
+                "cluster_version",
+                EtcdVersion.CLUSTER.substring(0, EtcdVersion.CLUSTER.lastIndexOf('.')));
     }
 
     /** Called once, before the first request. */

@@ -12,7 +12,7 @@ import io.metastore.raft.jraft.network.BoundedExecutor;
 import io.metastore.raft.jraft.network.PeerCalls;
 import io.metastore.raft.jraft.network.PeerRequests;
 import io.metastore.raft.jraft.storage.LibrarySettings;
-import io.metastore.tls.Certificates;
+import io.metastore.tls.member.Certificates;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

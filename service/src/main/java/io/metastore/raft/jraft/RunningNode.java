@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.entity.EnumOutter.ErrorType;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
+import io.metastore.jdk.Threads;
 import io.metastore.raft.Activity;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.ConsensusObserver;
@@ -319,10 +320,7 @@ final class RunningNode implements AutoCloseable {
             node.join();
             return;
         }
-        Thread waiter = new Thread(this::join, "raft-stop");
-        waiter.setDaemon(true);
-        waiter.start();
-        waiter.join(STOP_AFTER_FAILED_START_MILLIS_MAX);
+        Threads.start("raft-stop", this::join).join(STOP_AFTER_FAILED_START_MILLIS_MAX);
     }
 
     private void join() {

@@ -28,7 +28,7 @@ public final class AuthenticationResource {
     private final AuthService service;
 
     public AuthenticationResource(Node node) {
-        service = node.authentication().service();
+        service = node.tenant().authentication().service();
     }
 
     @GET

@@ -55,7 +55,7 @@ public final class RoleResource {
     private final AuthService service;
 
     public RoleResource(Node node) {
-        service = node.authentication().service();
+        service = node.tenant().authentication().service();
     }
 
     @GET

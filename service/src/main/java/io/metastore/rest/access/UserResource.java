@@ -50,7 +50,7 @@ public final class UserResource {
     private final AuthService service;
 
     public UserResource(Node node) {
-        service = node.authentication().service();
+        service = node.tenant().authentication().service();
     }
 
     @GET

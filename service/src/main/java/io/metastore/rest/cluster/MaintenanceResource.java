@@ -72,7 +72,7 @@ public final class MaintenanceResource {
                 CompactionRequest.newBuilder()
                         .setRevision(body.revision())
                         .setPhysical(body.physical());
-        return uni(node.services().compactions().compact(request.build(), call.caller()))
+        return uni(node.tenant().compactions().compact(request.build(), call.caller()))
                 .map(done -> AtRevision.of(done.getHeader(), new Compacted(body.revision())));
     }
 
@@ -90,7 +90,8 @@ public final class MaintenanceResource {
         Uni<?> done =
                 member == null
                         ? uni(
-                                node.maintenance()
+                                node.tenant()
+                                        .maintenance()
                                         .defragmentation()
                                         .defragment(request, call.caller()))
                         : uni(names.find(member, call.caller()))
@@ -117,7 +118,7 @@ public final class MaintenanceResource {
     public Uni<PastRevision> getRevision(@Context Call call) {
         call.caller().admit(RequestKind.STATUS);
         long nanos = TimeUnit.SECONDS.toNanos(call.parameters().seconds("ago", 0));
-        var revision = node.maintenance().revisionTimes().ago(nanos);
+        var revision = node.tenant().maintenance().revisionTimes().ago(nanos);
         if (revision.isEmpty()) {
             throw Parameters.invalid(
                     "ago",

@@ -175,8 +175,8 @@ public final class RecentResource {
         return new Figures(
                 Ids.text(node.cluster().self()),
                 RecentActivity.SAMPLE_MILLIS,
-                node.stateFigures().keys(),
-                node.space().disk().freeBytes(),
+                node.tenant().keyCount(),
+                node.tenant().guards().disk().freeBytes(),
                 samples.stream().map(RecentResource::sample).toList());
     }
 

@@ -82,21 +82,21 @@ public final class StatusResource {
                         states.of(members).toList(),
                         states.highest(members, VersionResponse::getLevel),
                         states.highest(members, known -> known.getProgram().getHighestLevel()),
-                        StandbyJson.of(node.services().standby().status().now()));
+                        StandbyJson.of(node.tenant().standby().status().now()));
         return AtRevision.of(
                 own.getHeader(),
                 new Status(
                         own.getErrorsCount() == 0,
                         own.getErrorsList(),
                         own.getHeader().getRevision(),
-                        Math.max(0, node.stateFigures().compactRevision()),
+                        Math.max(0, node.tenant().compactRevision()),
                         cluster,
                         member(own)));
     }
 
     private OwnStatus member(StatusResponse own) {
         long id = own.getHeader().getMemberId();
-        OptionalInt history = node.maintenance().quotaWarning().historyPercent();
+        OptionalInt history = node.tenant().maintenance().quotaWarning().historyPercent();
         VersionResponse version = node.services().upgrades().version();
         return new OwnStatus(
                 Ids.text(id),

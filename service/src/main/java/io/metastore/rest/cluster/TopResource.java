@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.admin.SpaceRequest;
 import io.metastore.api.admin.TopRequest;
 import io.metastore.node.Node;
-import io.metastore.node.NodeServices;
 import io.metastore.node.top.TopLimits;
 import io.metastore.rest.cluster.TopJson.Top;
 import io.metastore.rest.cluster.TopJson.TopSpace;
@@ -32,10 +31,10 @@ public final class TopResource {
             List.of("share", "requests", "writes", "bytes", "events");
     private static final int MILLIS_PER_SECOND = 1000;
 
-    private final NodeServices services;
+    private final Node node;
 
     public TopResource(Node node) {
-        services = node.services();
+        this.node = node;
     }
 
     @GET
@@ -79,7 +78,7 @@ public final class TopResource {
                         .setClient(Objects.requireNonNullElse(given.text("client"), ""))
                         .setLimit(limit(given))
                         .setPrefix(prefix(given));
-        return uni(services.top().top(request.build(), call.caller())).map(TopJson::of);
+        return uni(node.services().top().top(request.build(), call.caller())).map(TopJson::of);
     }
 
     @GET
@@ -99,7 +98,7 @@ public final class TopResource {
     public Uni<TopSpace> getTopSpace(@Context Call call) {
         Parameters given = call.parameters();
         var request = SpaceRequest.newBuilder().setLimit(limit(given)).setPrefix(prefix(given));
-        return uni(services.space().space(request.build(), call.caller())).map(TopJson::of);
+        return uni(node.tenant().space().space(request.build(), call.caller())).map(TopJson::of);
     }
 
     private static int intervalMillis(Parameters given) {

@@ -4,14 +4,13 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
+import io.metastore.jdk.Digests;
 import io.metastore.node.access.Caller;
 import io.metastore.node.lease.LeaseService;
 import io.metastore.node.runtime.Failures;
 import io.metastore.rest.problem.ProblemCode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -41,16 +40,11 @@ final class RepeatableGrants {
      */
     static LeaseGrantRequest named(String name, String user, LeaseGrantRequest request) {
         String text = user.length() + " " + user + name;
-        try {
-            byte[] hash =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(text.getBytes(StandardCharsets.UTF_8));
-            long id = ByteBuffer.wrap(hash).getLong();
-            // Positive, as all ids that members choose, and never 0.
-            return request.toBuilder().setID((id & Long.MAX_VALUE) | 1).build();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+
+        byte[] hash = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
+        long id = ByteBuffer.wrap(hash).getLong();
+        // Positive, as all ids that members choose, and never 0.
+        return request.toBuilder().setID((id & Long.MAX_VALUE) | 1).build();
     }
 
     CompletionStage<Grant> grant(LeaseGrantRequest request, Caller caller) {

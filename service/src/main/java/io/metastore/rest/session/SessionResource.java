@@ -39,7 +39,7 @@ public final class SessionResource {
     private final Authentication authentication;
 
     public SessionResource(Node node) {
-        authentication = node.authentication();
+        authentication = node.tenant().authentication();
     }
 
     @GET

@@ -1,13 +1,14 @@
 package io.metastore.tracing.otlp;
 
 import io.metastore.log.LogLine;
+import io.metastore.log.Occasional;
 import io.metastore.tracing.SpanCounts;
 import io.opentelemetry.sdk.common.CompletableResultCode;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -18,15 +19,13 @@ import java.util.function.LongSupplier;
 final class SpanDelivery implements SpanExporter {
     static final int WAITING_SPANS_MAX = 4_096;
 
-    private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
-
     private final SpanExporter collector;
     private final String address;
     private final SpanCounts counts;
-    private final LongSupplier nanoTime;
+    private final Occasional warnings;
     private final Consumer<LogLine> log;
     private final Semaphore places = new Semaphore(WAITING_SPANS_MAX);
-    private long warnedNanos;
+
     private boolean warned;
 
     SpanDelivery(
@@ -38,9 +37,9 @@ final class SpanDelivery implements SpanExporter {
         this.collector = collector;
         this.address = address;
         this.counts = counts;
-        this.nanoTime = nanoTime;
+
         this.log = log;
-        warnedNanos = nanoTime.getAsLong() - PAUSE_NANOS;
+        warnings = new Occasional(Duration.ofMinutes(1), nanoTime);
     }
 
     /** Takes a place for a span that is about to end. Without one, the span counts as dropped. */
@@ -76,9 +75,7 @@ final class SpanDelivery implements SpanExporter {
     }
 
     private synchronized void failed(int count) {
-        long now = nanoTime.getAsLong();
-        if (now - warnedNanos >= PAUSE_NANOS) {
-            warnedNanos = now;
+        if (warnings.takeTurn()) {
             warned = true;
             log.accept(
                     LogLine.warn(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.metastore.metrics.Buckets;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,6 @@ final class HistogramsTest {
                 .containsEntry("etcd_disk_wal_fsync_duration_seconds_bucket{le=\"8.192\"}", 1.0)
                 .containsEntry("etcd_disk_wal_fsync_duration_seconds_count", 1.0)
                 .containsEntry("etcd_disk_wal_fsync_duration_seconds_sum", 0.0015)
-                .containsEntry("etcd_disk_backend_commit_duration_seconds_count", 0.0)
                 .containsEntry(request("0.001"), 1.0)
                 .containsEntry(request("8.192"), 1.0)
                 .containsEntry(request("+Inf"), 2.0);
@@ -48,10 +48,7 @@ final class HistogramsTest {
         assertThatThrownBy(
                         () ->
                                 new DurationHistogram(
-                                        scrape.registry(),
-                                        "etcd_x",
-                                        "x",
-                                        DurationHistogram.Buckets.MILLIS))
+                                        scrape.registry(), "etcd_x", "x", Buckets.MILLIS))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -35,7 +35,7 @@ class SignInTest {
     @BeforeAll
     static void enable() throws Exception {
         member = new SoloMember();
-        users = member.node().authentication().service();
+        users = member.node().tenant().authentication().service();
         for (String name : new String[] {"root", "alice"}) {
             await(
                     users.userAdd(
@@ -66,17 +66,19 @@ class SignInTest {
 
     private static Caller caller(Credentials credentials) {
         return await(
-                member.node()
-                        .services()
-                        .callers()
-                        .authenticate(credentials, CLIENT, Runnable::run));
+                member.node().tenant().callers().authenticate(credentials, CLIENT, Runnable::run));
     }
 
     private static String token(String user) {
         AuthenticateRequest request =
                 AuthenticateRequest.newBuilder().setName(user).setPassword(user + "'s").build();
-        Caller anonymous = member.node().services().callers().anonymous(CLIENT, Runnable::run);
-        return await(member.node().authentication().signIn().authenticate(request, anonymous))
+        Caller anonymous = member.node().tenant().callers().anonymous(CLIENT, Runnable::run);
+        return await(
+                        member.node()
+                                .tenant()
+                                .authentication()
+                                .signIn()
+                                .authenticate(request, anonymous))
                 .getToken();
     }
 
@@ -148,19 +150,14 @@ class SignInTest {
         Caller alice = caller(Credentials.of(token("alice"), null, null));
 
         assertThatThrownBy(
-                        () ->
-                                await(
-                                        member.node()
-                                                .services()
-                                                .kv()
-                                                .put(put, caller(Credentials.NONE))))
+                        () -> await(member.node().tenant().kv().put(put, caller(Credentials.NONE))))
                 .hasMessageContaining(EtcdError.USER_EMPTY.message());
-        assertThatThrownBy(() -> await(member.node().services().kv().put(put, alice)))
+        assertThatThrownBy(() -> await(member.node().tenant().kv().put(put, alice)))
                 .hasMessageContaining(EtcdError.PERMISSION_DENIED.message());
         assertThat(alice.readable(io.metastore.mvcc.row.KeyRange.everything())).isEmpty();
         await(
                 member.node()
-                        .services()
+                        .tenant()
                         .kv()
                         .put(put, caller(Credentials.of(token("root"), null, null))));
         assertThat(Permission.Type.READ.getNumber()).isZero();

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.command.Command;
 import io.metastore.engine.Engine;
+import io.metastore.metrics.Meters;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.TestEnvironment;
-import io.metastore.node.runtime.NodeDurations;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeExecutors;
 import java.lang.reflect.InvocationTargetException;
@@ -76,9 +76,6 @@ final class CompactionTest {
 
     private NodeEnvironment realThreads() {
         LongConsumer ignored = nanos -> {};
-        return NodeEnvironment.ofThisMachine(
-                256,
-                new NodeDurations(ignored, ignored, ignored, ignored, ignored),
-                new TestEnvironment(member.timer));
+        return NodeEnvironment.ofThisMachine(256, Meters.NONE, new TestEnvironment(member.timer));
     }
 }

@@ -43,9 +43,9 @@ final class RaftKvServiceTest {
         member = new SoloMember();
         service =
                 new RaftKvService(
-                        member.node().services().kv(),
-                        member.node().services().repeatableWrites(),
-                        member.node().services().browsing(),
+                        member.node().tenant().kv(),
+                        member.node().tenant().repeatableWrites(),
+                        member.node().tenant().browsing(),
                         new NodeFacts(
                                 member.node().services().cluster(),
                                 member.node().services().maintenance()));

@@ -8,7 +8,7 @@ import io.metastore.api.admin.TopResponse;
 import io.metastore.api.admin.TopRow;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
-import io.metastore.node.NodeServices;
+import io.metastore.node.Node;
 import io.metastore.node.SoloMember;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Origin;
@@ -28,26 +28,27 @@ final class CountedReadsTest {
     @Test
     void a_streamed_range_counts_with_its_pieces_unless_its_client_is_unknown() throws Exception {
         try (var member = new SoloMember()) {
-            NodeServices services = member.node().services();
+            Node node = member.node();
             var put =
                     PutRequest.newBuilder()
                             .setKey(copyFromUtf8("a/1"))
                             .setValue(copyFromUtf8("x".repeat(10_000)));
-            services.kv()
+            node.tenant()
+                    .kv()
                     .put(put.build(), Caller.ofMember(Runnable::run))
                     .toCompletableFuture()
                     .join();
-            assertThat(services.callers().wantOrigins()).isFalse();
+            assertThat(node.tenant().callers().wantOrigins()).isFalse();
 
-            TopResponse top = measureReads(services);
+            TopResponse top = measureReads(node);
             for (int i = 0; i < ATTEMPTS_MAX && !hasValue(top); i++) {
-                top = measureReads(services);
+                top = measureReads(node);
             }
 
             assertThat(hasValue(top)).as(top.toString()).isTrue();
             assertThat(top.getConnectionsList()).map(TopRow::getAddress).containsExactly("h:1");
             assertThat(top.getKeysList()).map(TopRow::getKey).containsExactly(RANGE.getKey());
-            assertThat(services.callers().wantOrigins()).isFalse();
+            assertThat(node.tenant().callers().wantOrigins()).isFalse();
         }
     }
 
@@ -55,12 +56,15 @@ final class CountedReadsTest {
         return top.getTotal().getBytes() > 10_000 * top.getTotal().getRequests();
     }
 
-    private static TopResponse measureReads(NodeServices services) {
-        var top = services.top().measure(TopRequest.newBuilder().setIntervalMillis(100).build());
+    private static TopResponse measureReads(Node node) {
+        var top =
+                node.services()
+                        .top()
+                        .measure(TopRequest.newBuilder().setIntervalMillis(100).build());
         for (Origin origin : new Origin[] {new Origin("h:1", "grpc"), Origin.UNKNOWN}) {
-            Caller caller = services.callers().anonymous(origin, Runnable::run);
+            Caller caller = node.tenant().callers().anonymous(origin, Runnable::run);
             RangePieces pieces =
-                    services.kv().rangeStream(RANGE, caller).toCompletableFuture().join();
+                    node.tenant().kv().rangeStream(RANGE, caller).toCompletableFuture().join();
             while (!pieces.isFinished()) {
                 pieces.next().toCompletableFuture().join();
             }

@@ -37,7 +37,7 @@ final class SpaceServiceTest {
                         this::nanoTime,
                         usual.wallMillis(),
                         usual.randomLongs(),
-                        usual.durations(),
+                        usual.meters(),
                         usual.events());
         service = new SpaceService(member.store, new CorruptionGuard(cause -> {}), environment);
     }

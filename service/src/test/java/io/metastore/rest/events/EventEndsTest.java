@@ -32,7 +32,7 @@ final class EventEndsTest {
 
     /** Serves the events of a member with other limits. */
     private static HttpFixture serve(Node node, EventLimits limits) throws Exception {
-        var events = new EventEndpoints(node.watches(), limits);
+        var events = new EventEndpoints(node.tenant().watches(), limits);
         return RestFixture.serve(node, Route.get("/api/v1/watch", events::get, "key"));
     }
 
@@ -104,7 +104,7 @@ final class EventEndsTest {
         try (SoloMember member = new SoloMember();
                 HttpFixture http = serve(member.node(), EventLimits.of(() -> 1));
                 Stream<String> lines = lines(http)) {
-            member.node().watches().close();
+            member.node().tenant().watches().close();
 
             List<String> pauses = lines.filter(line -> line.startsWith("retry: ")).toList();
 

@@ -147,7 +147,7 @@ final class EventStreamTest {
         long old = revision(REST.put("/kv/gone", "1"));
         long now = revision(REST.put("/kv/gone", "2"));
         REST.node()
-                .services()
+                .tenant()
                 .compactions()
                 .compact(
                         CompactionRequest.newBuilder().setRevision(now).build(),
@@ -228,7 +228,7 @@ final class EventStreamTest {
 
     /** The time limit of the test ends the wait. */
     private static void awaitWatchers(long count) throws Exception {
-        while (REST.node().watches().stats().watchers() != count) {
+        while (REST.node().tenant().watches().stats().watchers() != count) {
             REST.put("/kv/left", "x");
         }
     }

@@ -94,7 +94,7 @@ final class ConditionsTest {
 
     private static int leases() {
         return REST.node()
-                .services()
+                .tenant()
                 .leases()
                 .leases(LeaseLeasesRequest.getDefaultInstance(), Caller.ofMember(Runnable::run))
                 .toCompletableFuture()

@@ -140,7 +140,7 @@ final class RawKeysTest {
     static KeyValue stored(ByteString key) {
         return REST
                 .node()
-                .services()
+                .tenant()
                 .kv()
                 .range(
                         RangeRequest.newBuilder().setKey(key).build(),

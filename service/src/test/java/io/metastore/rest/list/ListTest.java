@@ -105,7 +105,7 @@ final class ListTest {
         REST.put("/kv/old/b", "2");
         long revision = Long.parseLong(header(REST.put("/kv/old/b", "3"), "Metastore-Revision"));
         REST.node()
-                .services()
+                .tenant()
                 .compactions()
                 .compact(
                         CompactionRequest.newBuilder().setRevision(revision).build(),

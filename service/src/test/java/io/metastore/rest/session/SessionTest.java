@@ -32,7 +32,7 @@ final class SessionTest {
 
     @BeforeAll
     static void turnOn() {
-        AuthService users = REST.node().authentication().service();
+        AuthService users = REST.node().tenant().authentication().service();
         done(users.roleAdd(AuthRoleAddRequest.newBuilder().setName("app").build(), MEMBER));
         grant(users, Permission.Type.READWRITE, "app/", "app0");
         grant(users, Permission.Type.WRITE, "inbox", "");
@@ -126,10 +126,10 @@ final class SessionTest {
 
     private static void lock(String name, long lease) throws Exception {
         var grant = LeaseGrantRequest.newBuilder().setID(lease).setTTL(600).build();
-        done(REST.node().services().leases().grant(grant, MEMBER));
+        done(REST.node().tenant().leases().grant(grant, MEMBER));
         done(
                 REST.node()
-                        .services()
+                        .tenant()
                         .locks()
                         .lock(
                                 LockRequest.newBuilder()

@@ -36,7 +36,7 @@ final class AccessTwins {
 
     AccessTwins(Twins twins) {
         this.twins = twins;
-        this.grpc = twins.grpc().authentication().service();
+        this.grpc = twins.grpc().tenant().authentication().service();
     }
 
     void compare() throws Exception {
@@ -153,7 +153,7 @@ final class AccessTwins {
         var off = AuthDisableRequest.getDefaultInstance();
         done("PUT", "/api/v1/authentication", "{'enabled':false}", () -> grpc.disable(off, CALLER));
         var signIn = AuthenticateRequest.newBuilder().setName("alice").setPassword("x").build();
-        var tokens = twins.grpc().authentication().signIn();
+        var tokens = twins.grpc().tenant().authentication().signIn();
         twins.same(
                 "POST",
                 "/api/v1/session",

@@ -133,7 +133,11 @@ final class ClusterTwins {
                 "",
                 "/code",
                 () -> {
-                    join(grpc.maintenance().defragmentation().defragment(defragment, CALLER));
+                    join(
+                            grpc.tenant()
+                                    .maintenance()
+                                    .defragmentation()
+                                    .defragment(defragment, CALLER));
                     return "OK";
                 });
         var request = twins.rest().http().request("/api/v1/backup").build();
@@ -147,7 +151,7 @@ final class ClusterTwins {
                     "{'revision':5}",
                     "/code",
                     () -> {
-                        join(grpc.services().compactions().compact(compact, CALLER));
+                        join(grpc.tenant().compactions().compact(compact, CALLER));
                         return "OK";
                     });
         }
@@ -156,7 +160,12 @@ final class ClusterTwins {
     private long backupBytes() throws Exception {
         var available = new Semaphore(0);
         var request = SnapshotRequest.getDefaultInstance();
-        var backup = join(grpc.maintenance().backups().open(request, CALLER, available::release));
+        var backup =
+                join(
+                        grpc.tenant()
+                                .maintenance()
+                                .backups()
+                                .open(request, CALLER, available::release));
         long bytes = 0;
         while (!backup.isFinished()) {
             var next = backup.poll();

@@ -20,7 +20,7 @@ final class KeyTwins {
 
     KeyTwins(Twins twins) {
         this.twins = twins;
-        this.grpc = twins.grpc().services().kv();
+        this.grpc = twins.grpc().tenant().kv();
     }
 
     void compare() throws Exception {

@@ -46,7 +46,7 @@ final class LeaseTwins {
                 "",
                 "",
                 () -> {
-                    join(grpc.services().kv().put(put, CALLER));
+                    join(grpc.tenant().kv().put(put, CALLER));
                     return "";
                 });
         var list = LeaseLeasesRequest.getDefaultInstance();
@@ -56,8 +56,7 @@ final class LeaseTwins {
                 "",
                 "/data/items/0/id",
                 () -> {
-                    var leases =
-                            join(grpc.services().leases().leases(list, CALLER)).getLeasesList();
+                    var leases = join(grpc.tenant().leases().leases(list, CALLER)).getLeasesList();
                     return Long.toHexString(leases.get(0).getID());
                 });
         var keys = LeaseTimeToLiveRequest.newBuilder().setID(LEASE).setKeys(true).build();
@@ -67,7 +66,7 @@ final class LeaseTwins {
                 "",
                 "/data/keys/0/key",
                 () ->
-                        join(grpc.services().leases().timeToLive(keys, CALLER))
+                        join(grpc.tenant().leases().timeToLive(keys, CALLER))
                                 .getKeys(0)
                                 .toStringUtf8());
         var renewal = LeaseKeepAliveRequest.newBuilder().setID(LEASE).build();
@@ -76,7 +75,7 @@ final class LeaseTwins {
                 "/api/v1/leases/a1/keepalive",
                 "",
                 "/data/ttl",
-                () -> join(grpc.services().leases().keepAlive(renewal, CALLER)).getTTL() + "");
+                () -> join(grpc.tenant().leases().keepAlive(renewal, CALLER)).getTTL() + "");
     }
 
     private void locks() throws Exception {
@@ -86,7 +85,7 @@ final class LeaseTwins {
                 "/api/v1/locks",
                 "{'name':'deploy','lease':'a1'}",
                 "/data/key",
-                () -> join(grpc.services().locks().lock(lock, CALLER)).getKey().toStringUtf8());
+                () -> join(grpc.tenant().locks().lock(lock, CALLER)).getKey().toStringUtf8());
         var unlock = UnlockRequest.newBuilder().setKey(bytes("deploy/a1")).build();
         twins.same(
                 "DELETE",
@@ -94,19 +93,19 @@ final class LeaseTwins {
                 "",
                 "/code",
                 () -> {
-                    join(grpc.services().locks().unlock(unlock, CALLER));
+                    join(grpc.tenant().locks().unlock(unlock, CALLER));
                     return "OK";
                 });
     }
 
     private String grant() throws Exception {
         var request = LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(600).build();
-        return join(grpc.services().leases().grant(request, CALLER)).getTTL() + "";
+        return join(grpc.tenant().leases().grant(request, CALLER)).getTTL() + "";
     }
 
     private String revoke() throws Exception {
         var request = LeaseRevokeRequest.newBuilder().setID(LEASE).build();
-        join(grpc.services().leases().revoke(request, CALLER));
+        join(grpc.tenant().leases().revoke(request, CALLER));
         return "a1";
     }
 }

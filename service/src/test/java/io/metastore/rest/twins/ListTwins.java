@@ -19,7 +19,7 @@ final class ListTwins {
 
     ListTwins(Twins twins) {
         this.twins = twins;
-        this.grpc = twins.grpc().services().kv();
+        this.grpc = twins.grpc().tenant().kv();
     }
 
     void compare() throws Exception {

@@ -121,12 +121,12 @@ final class Twins implements AutoCloseable {
     /** All keys, the revision, the ids of all leases, and all users and roles. */
     private static List<Object> state(Node node) throws EtcdException {
         var everything = RangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build();
-        var range = join(node.services().kv().range(everything, CALLER));
+        var range = join(node.tenant().kv().range(everything, CALLER));
         List<Object> state = new ArrayList<>(range.getKvsList());
         state.add(range.getHeader().getRevision());
         var leases = LeaseLeasesRequest.getDefaultInstance();
-        state.addAll(join(node.services().leases().leases(leases, CALLER)).getLeasesList());
-        AuthService access = node.authentication().service();
+        state.addAll(join(node.tenant().leases().leases(leases, CALLER)).getLeasesList());
+        AuthService access = node.tenant().authentication().service();
         var names = new NamedPageRequest("", "", 1_000);
         state.addAll(join(access.userPage(names, "", CALLER)).items());
         state.addAll(join(access.rolePage(names, CALLER)).items());

@@ -35,9 +35,8 @@ final class WatchTwins {
 
     void compare() throws Exception {
         var put = PutRequest.newBuilder().setKey(bytes("w")).setValue(bytes("seen")).build();
-        long revision =
-                join(twins.grpc().services().kv().put(put, CALLER)).getHeader().getRevision();
-        join(twins.rest().node().services().kv().put(put, CALLER));
+        long revision = join(twins.grpc().tenant().kv().put(put, CALLER)).getHeader().getRevision();
+        join(twins.rest().node().tenant().kv().put(put, CALLER));
 
         String query = "?key=w&startRevision=" + revision;
         twins.compare("GET", PATH, event("GET", query, ""), () -> event(revision));
@@ -73,7 +72,7 @@ final class WatchTwins {
         ExecutorService eventLoop = Executors.newSingleThreadExecutor();
         try {
             FirstEvent first = new FirstEvent();
-            var stream = twins.grpc().watches().open(first, eventLoop);
+            var stream = twins.grpc().tenant().watches().open(first, eventLoop);
             var request =
                     WatchCreateRequest.newBuilder().setKey(bytes("w")).setStartRevision(revision);
             eventLoop.execute(() -> stream.create(request.build(), WatchPermission.EVERYTHING));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.Eventually;
 import io.metastore.log.LogLine;
+import io.metastore.metrics.Meters;
 import io.metastore.tracing.Phase;
 import io.metastore.tracing.RequestSpan;
 import io.metastore.tracing.SpanCounts;
@@ -31,7 +32,7 @@ final class OtlpTracingTest {
 
     private final List<SpanData> spans = new CopyOnWriteArrayList<>();
     private final List<LogLine> lines = new CopyOnWriteArrayList<>();
-    private final SpanCounts counts = new SpanCounts();
+    private final SpanCounts counts = SpanCounts.of(Meters.NONE);
     private volatile CompletableResultCode answer = CompletableResultCode.ofSuccess();
     private volatile long nowNanos;
     private final SpanDelivery delivery =

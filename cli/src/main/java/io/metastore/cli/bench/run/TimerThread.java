@@ -1,5 +1,6 @@
 package io.metastore.cli.bench.run;
 
+import io.metastore.jdk.Threads;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -12,14 +13,7 @@ public final class TimerThread implements Timer, AutoCloseable {
 
     public TimerThread(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        this.thread =
-                new ScheduledThreadPoolExecutor(
-                        1,
-                        task -> {
-                            var worker = new Thread(task, "bench-timer");
-                            worker.setDaemon(true);
-                            return worker;
-                        });
+        this.thread = new ScheduledThreadPoolExecutor(1, Threads.named("bench-timer"));
     }
 
     @Override

@@ -16,7 +16,7 @@ import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.output.LineAnswer;
 import io.metastore.cli.tool.ExitHook;
-import io.metastore.log.ControlCharacters;
+import io.metastore.text.ControlCharacters;
 import io.metastore.text.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;

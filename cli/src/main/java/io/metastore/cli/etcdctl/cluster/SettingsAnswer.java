@@ -8,7 +8,7 @@ import io.metastore.api.admin.ReloadSettingsResponse;
 import io.metastore.cli.etcdctl.output.Answer;
 import io.metastore.cli.etcdctl.output.GoJson;
 import io.metastore.cli.etcdctl.output.Lines;
-import io.metastore.log.ControlCharacters;
+import io.metastore.text.ControlCharacters;
 import io.metastore.text.GoDuration;
 import java.time.Duration;
 import java.util.ArrayList;

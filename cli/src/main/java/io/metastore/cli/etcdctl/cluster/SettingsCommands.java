@@ -16,7 +16,7 @@ import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Flag;
 import io.metastore.cli.tool.ToolFailure;
-import io.metastore.log.ControlCharacters;
+import io.metastore.text.ControlCharacters;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.util.ArrayList;

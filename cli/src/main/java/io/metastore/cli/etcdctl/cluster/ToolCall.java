@@ -14,7 +14,7 @@ import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.connection.ClusterConnection;
 import io.metastore.cli.tool.connection.Connection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
-import io.metastore.log.ControlCharacters;
+import io.metastore.text.ControlCharacters;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;

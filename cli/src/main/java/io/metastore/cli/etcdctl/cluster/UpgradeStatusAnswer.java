@@ -7,7 +7,7 @@ import io.metastore.cli.etcdctl.output.Answer;
 import io.metastore.cli.etcdctl.output.GoJson;
 import io.metastore.cli.etcdctl.output.Lines;
 import io.metastore.cli.tool.TextTable;
-import io.metastore.log.ControlCharacters;
+import io.metastore.text.ControlCharacters;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;

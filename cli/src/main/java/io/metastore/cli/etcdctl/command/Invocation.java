@@ -11,6 +11,7 @@ import io.metastore.cli.etcdctl.output.Answer;
 import io.metastore.cli.etcdctl.output.Output;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.client.grpc.Failover;
+import io.metastore.jdk.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,9 +136,7 @@ public final class Invocation implements AutoCloseable {
         var file =
                 new FutureTask<>(
                         () -> options.download(Endpoint.parse(endpoint), path, user, making));
-        var thread = new Thread(file, "download");
-        thread.setDaemon(true);
-        thread.start();
+        Threads.start("download", file);
         return file;
     }
 

@@ -1,7 +1,7 @@
 package io.metastore.cli.etcdctl.flags;
 
 import io.metastore.disk.UserText;
-import io.metastore.log.ControlCharacters;
+import io.metastore.text.ControlCharacters;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

@@ -8,6 +8,7 @@ import io.metastore.cli.etcdctl.flags.Arguments;
 import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.flags.Terminal;
+import io.metastore.jdk.Threads;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -49,9 +50,7 @@ final class InteractiveWatch {
                         Arguments.parse(words, WatchRequests.FLAGS), terminal.environment());
         WatchStream stream = new WatchStream(call.client(), requests.watcher());
         streams.add(stream);
-        Thread printer = new Thread(() -> print(stream, requests.command()), "watch");
-        printer.setDaemon(true);
-        printer.start();
+        Threads.start("watch", () -> print(stream, requests.command()));
     }
 
     private void print(WatchStream stream, List<String> command) {

@@ -6,7 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
-import io.metastore.log.ControlCharacters;
+import io.metastore.text.ControlCharacters;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.LinkedHashMap;

@@ -2,8 +2,8 @@ package io.metastore.cli.etcdctl.top;
 
 import io.metastore.api.admin.MemberLoad;
 import io.metastore.api.admin.Vitals;
-import io.metastore.log.ControlCharacters;
 import io.metastore.text.ByteSize;
+import io.metastore.text.ControlCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

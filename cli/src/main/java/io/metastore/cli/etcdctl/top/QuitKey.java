@@ -1,6 +1,7 @@
 package io.metastore.cli.etcdctl.top;
 
 import io.metastore.cli.tool.ExitHook;
+import io.metastore.jdk.Threads;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 
@@ -24,9 +25,7 @@ final class QuitKey implements AutoCloseable {
         mode = wanted ? Screen.stty("-g") : "";
         if (!mode.isEmpty()) {
             var unused = Screen.stty("-icanon", "-echo", "min", "1");
-            var reader = new Thread(this::read, "keys");
-            reader.setDaemon(true);
-            reader.start();
+            Threads.start("keys", this::read);
         }
     }
 

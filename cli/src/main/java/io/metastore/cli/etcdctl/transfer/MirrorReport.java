@@ -1,6 +1,7 @@
 package io.metastore.cli.etcdctl.transfer;
 
 import io.metastore.cli.etcdctl.flags.Terminal;
+import io.metastore.jdk.Threads;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -11,12 +12,7 @@ final class MirrorReport implements AutoCloseable {
     private static final long PERIOD_SECONDS_FOR_PEOPLE = 5;
 
     private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(
-                    task -> {
-                        Thread thread = new Thread(task, "mirror-report");
-                        thread.setDaemon(true);
-                        return thread;
-                    });
+            Executors.newSingleThreadScheduledExecutor(Threads.named("mirror-report"));
 
     MirrorReport(Mirror mirror, Terminal terminal) {
         long period = terminal.interaction().reads() ? PERIOD_SECONDS_FOR_PEOPLE : PERIOD_SECONDS;

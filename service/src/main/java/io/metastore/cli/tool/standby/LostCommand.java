@@ -20,7 +20,7 @@ import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.copy.Site;
 import io.metastore.copy.feed.PastEvents;
 import io.metastore.copy.follower.Promotions;
-import io.metastore.log.ControlCharacters;
+import io.metastore.text.ControlCharacters;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

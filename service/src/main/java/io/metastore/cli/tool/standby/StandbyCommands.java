@@ -15,7 +15,7 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.copy.Site;
-import io.metastore.log.ControlCharacters;
+import io.metastore.text.ControlCharacters;
 import io.metastore.text.ExplainedFailure;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

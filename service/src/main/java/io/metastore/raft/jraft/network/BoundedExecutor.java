@@ -1,10 +1,10 @@
 package io.metastore.raft.jraft.network;
 
+import io.metastore.jdk.Threads;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A few daemon threads with a bounded queue. When the queue is full, the caller runs the task
@@ -16,7 +16,7 @@ public final class BoundedExecutor implements Executor, AutoCloseable {
     private final ThreadPoolExecutor threads;
 
     public BoundedExecutor(String name, int threadsMax, int queueMax) {
-        var number = new AtomicInteger();
+
         this.threads =
                 new ThreadPoolExecutor(
                         threadsMax,
@@ -24,11 +24,7 @@ public final class BoundedExecutor implements Executor, AutoCloseable {
                         IDLE_SECONDS,
                         TimeUnit.SECONDS,
                         new ArrayBlockingQueue<>(queueMax),
-                        task -> {
-                            var thread = new Thread(task, name + "-" + number.incrementAndGet());
-                            thread.setDaemon(true);
-                            return thread;
-                        },
+                        Threads.numbered(name),
                         new ThreadPoolExecutor.CallerRunsPolicy());
         this.threads.allowCoreThreadTimeOut(true);
     }

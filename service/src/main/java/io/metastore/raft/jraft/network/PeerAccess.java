@@ -3,7 +3,7 @@ package io.metastore.raft.jraft.network;
 import io.metastore.address.PeerAddress;
 import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerLimits;
-import io.metastore.tls.Certificates;
+import io.metastore.tls.member.Certificates;
 import java.util.List;
 import java.util.Optional;
 

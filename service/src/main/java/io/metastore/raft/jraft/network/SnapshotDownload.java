@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.metastore.jdk.Threads;
 import io.metastore.raft.SnapshotTransfer;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -60,7 +61,7 @@ final class SnapshotDownload extends SnapshotCopier {
     private final Times times;
     private final long senderId;
     private final long offerId;
-    private final Thread thread = new Thread(this::run, "raft-snapshot-receiver");
+    private final Thread thread = Threads.daemon("raft-snapshot-receiver", this::run);
     private final CountDownLatch canceled = new CountDownLatch(1);
     private volatile CompletableFuture<?> awaited = new CompletableFuture<>();
     private volatile @Nullable SnapshotReader reader;
@@ -86,7 +87,7 @@ final class SnapshotDownload extends SnapshotCopier {
 
     @Override
     public void start() {
-        thread.setDaemon(true);
+
         thread.start();
     }
 

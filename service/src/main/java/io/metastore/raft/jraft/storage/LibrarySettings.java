@@ -2,7 +2,7 @@ package io.metastore.raft.jraft.storage;
 
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
-import io.metastore.disk.UnpackedLibrary;
+import io.metastore.disk.library.UnpackedLibrary;
 import java.util.Map;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;

@@ -1,0 +1,5 @@
+/** What takes several lines with the JDK alone: daemon threads and digests. */
+@NullMarked
+package io.metastore.jdk;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,392 @@
+package io.metastore.node;
+
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.metrics.Buckets;
+import io.metastore.metrics.Meters;
+import io.metastore.node.access.AuditTrail;
+import io.metastore.node.access.Caller;
+import io.metastore.node.access.Callers;
+import io.metastore.node.access.LeaseLookup;
+import io.metastore.node.access.MemberGate;
+import io.metastore.node.admission.Alarms;
+import io.metastore.node.admission.SpaceGuards;
+import io.metastore.node.auth.Authentication;
+import io.metastore.node.browse.BrowseService;
+import io.metastore.node.browse.Restorer;
+import io.metastore.node.browse.StateReader;
+import io.metastore.node.browse.TimeService;
+import io.metastore.node.kv.KvReader;
+import io.metastore.node.kv.KvService;
+import io.metastore.node.kv.KvWriter;
+import io.metastore.node.kv.LargeResponseWarning;
+import io.metastore.node.kv.RepeatableWrites;
+import io.metastore.node.kv.ResponseBuilder;
+import io.metastore.node.kv.WatchPages;
+import io.metastore.node.lease.LeaseExpirer;
+import io.metastore.node.lease.LeaseGrants;
+import io.metastore.node.lease.LeasePages;
+import io.metastore.node.lease.LeaseReader;
+import io.metastore.node.lease.LeaseService;
+import io.metastore.node.lock.ElectionService;
+import io.metastore.node.lock.LockEnvironment;
+import io.metastore.node.lock.LockPages;
+import io.metastore.node.lock.LockService;
+import io.metastore.node.lock.Waiters;
+import io.metastore.node.maintenance.BackupService;
+import io.metastore.node.maintenance.Compaction;
+import io.metastore.node.maintenance.CompactionService;
+import io.metastore.node.maintenance.Defragmentation;
+import io.metastore.node.maintenance.HashService;
+import io.metastore.node.maintenance.Maintenance;
+import io.metastore.node.maintenance.QuotaWarning;
+import io.metastore.node.maintenance.RevisionTimes;
+import io.metastore.node.replication.Headers;
+import io.metastore.node.replication.LinearizableReads;
+import io.metastore.node.replication.Proposer;
+import io.metastore.node.runtime.NodeEnvironment;
+import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.node.standby.StandbyService;
+import io.metastore.node.standby.StandbyStatus;
+import io.metastore.node.state.StateSnapshots;
+import io.metastore.node.state.Stores;
+import io.metastore.node.top.SpaceService;
+import io.metastore.watch.WatchEnvironment;
+import io.metastore.watch.WatchHub;
+import java.util.SplittableRandom;
+import java.util.function.LongConsumer;
+
+/**
+ * One store: its keys, leases, watchers, users and quota, and the services over them. All that
+ * stores can share belongs to the {@link Node}. Each service exists once, because some of them
+ * count and limit requests. Any thread.
+ */
+public final class Tenant {
+    /** How often the leader looks for expired leases, and the watch hub for due reports. */
+    private static final long LEASE_TICK_MILLIS = 250;
+
+    final MemberGate gate;
+    final Headers headers;
+
+    private final Node node;
+    private final NodeSettings settings;
+    private final NodeEnvironment environment;
+    private final Stores stores;
+    private final Proposer proposer;
+    private final LinearizableReads reads;
+    private final SpaceGuards guards;
+    private final WatchHub watches;
+    private final Waiters lockWaiters;
+    private final Authentication authentication;
+    private final Maintenance maintenance;
+    private final LeaseExpirer expirer;
+    private final Callers callers;
+    private final KvService kv;
+    private final RepeatableWrites repeatableWrites;
+    private final BrowseService browsing;
+    private final TimeService times;
+    private final SpaceService space;
+    private final LeaseService leases;
+    private final LeasePages leasePages;
+    private final LockService locks;
+    private final ElectionService elections;
+    private final LockPages lockPages;
+    private final CompactionService compactions;
+    private final StandbyService standby;
+
+    Tenant(Node node, Stores stores, Proposer proposer) {
+        this.node = node;
+        this.stores = stores;
+        this.proposer = proposer;
+        settings = node.settings;
+        environment = node.environment;
+        Replication log = node.replication;
+        reads = log.reads();
+        headers = new Headers(settings.identity(), log.leadership(), stores.keys()::revision);
+        gate =
+                new MemberGate(
+                        node::isRecovering,
+                        node.cluster()::isRestrictedLearner,
+                        node.cluster()::isCorrupt,
+                        stores.standby()::committed);
+        var alarms =
+                new Alarms(
+                        stores.alarms(),
+                        proposer,
+                        environment.timer(),
+                        settings.identity().memberId());
+        guards = new SpaceGuards(settings.space(), stores, alarms, log.disk(), log.leaderDisk());
+        lockWaiters = new Waiters(settings.requests().lockWaitersMax());
+        watches = createWatchHub();
+        stores.auth().onChange(watches::permissionsChanged);
+        authentication =
+                new Authentication(
+                        settings.auth(), stores.auth(), reads, proposer, headers, environment);
+        maintenance = createMaintenance();
+        expirer =
+                new LeaseExpirer(
+                        stores.leases(),
+                        log.leaseClock(),
+                        this::isLedFromHere,
+                        proposer,
+                        environment.timer());
+
+        var reader =
+                new StateReader(
+                        stores.keys(),
+                        reads,
+                        new ResponseBuilder(node.messages(), environment.executors().browsing()),
+                        node.guard);
+        callers = createCallers();
+        kv = createKv();
+        repeatableWrites = new RepeatableWrites(kv, reads, stores.engine(), headers);
+        browsing =
+                new BrowseService(
+                        reader, stores.keys().history(), new Restorer(kv), environment.nanoTime());
+        times = new TimeService(reader, node.stores.level(), environment.wallMillis());
+        space = new SpaceService(stores.keys(), node.guard, environment);
+        leases = createLeases();
+        leasePages = new LeasePages(reader, stores.engine(), log.leaseClock());
+        var queues = new LockEnvironment(kv, leases, watches, lockWaiters, environment.timer());
+        locks = new LockService(queues);
+        elections = new ElectionService(queues);
+        lockPages = new LockPages(reader, stores.engine());
+        compactions = maintenance.compaction().service(guards.admission(), proposer);
+        standby = createStandby();
+    }
+
+    /** In a standby, the primary decides when leases end and what is compacted. */
+    private boolean isLedFromHere() {
+        return node.leadership().isSelf() && stores.standby().committed().getMode() == Mode.PRIMARY;
+    }
+
+    private WatchHub createWatchHub() {
+        var random = new SplittableRandom(environment.randomLongs().getAsLong());
+        var replays = new WatchPages(node.messages(), environment.executors().replays());
+        return new WatchHub(
+                new WatchEnvironment(stores.history(node.guard), headers, replays, random),
+                settings.watches(),
+                stores.keys().revision());
+    }
+
+    private Maintenance createMaintenance() {
+        var compaction =
+                new Compaction(
+                        settings.compaction(),
+                        stores.keys(),
+                        this::isLedFromHere,
+                        proposer,
+                        environment);
+        LongConsumer durations =
+                environment
+                        .meters()
+                        .durations(
+                                "etcd_disk_backend_defrag_duration_seconds",
+                                "Duration of defragmentations.",
+                                Buckets.TENTHS_OF_SECONDS);
+        return new Maintenance(
+                compaction,
+                new Defragmentation(
+                        stores.keys(),
+                        compaction::finished,
+                        environment.executors().defragmentation(),
+                        environment.nanoTime(),
+                        // A client that has its response may rely on the space that there is now.
+                        durations.andThen(nanos -> guards.refreshStateSize())),
+                new HashService(stores.keys().hasher(), headers, node.guard, environment),
+                new BackupService(
+                        stores.engine(),
+                        settings.requests().backupsMax(),
+                        environment.executors().backups(),
+                        StateSnapshots.durations(environment.meters()),
+                        environment.nanoTime()),
+                new RevisionTimes(stores.keys()::revision, environment.nanoTime()),
+                new QuotaWarning(
+                        stores.engine(),
+                        guards::quotaBytes,
+                        compaction::removedVersions,
+                        environment));
+    }
+
+    private Callers createCallers() {
+        var rules =
+                new Caller.Rules(
+                        gate,
+                        stores.auth()::state,
+                        LeaseLookup.of(stores.engine(), environment.executors().workers()),
+                        reads::linearizable,
+                        node.traffic);
+        return new Callers(
+                rules,
+                authentication.signIn(),
+                new AuditTrail(environment.events().auditLog(), environment.wallMillis()));
+    }
+
+    private KvService createKv() {
+        var responses = new ResponseBuilder(node.messages(), environment.executors().workers());
+        return new KvService(
+                new KvReader(stores.keys(), responses, node.guard, headers, node.stats()),
+                new KvWriter(
+                        stores.keys(),
+                        proposer,
+                        responses,
+                        settings.proposals().requestBytesMax(),
+                        new LargeResponseWarning(environment)),
+                reads,
+                guards.admission(),
+                settings.kvLimits());
+    }
+
+    private LeaseService createLeases() {
+        var service =
+                new LeaseService(
+                        new LeaseReader(
+                                stores.engine(),
+                                stores.leases(),
+                                node.replication.leaseClock(),
+                                headers,
+                                environment.executors().workers()),
+                        new LeaseGrants(settings.leaseTtlSecondsMin(), environment.randomLongs()),
+                        proposer,
+                        reads,
+                        guards.admission());
+        service.setMax(settings.requests().leasesMax());
+        return service;
+    }
+
+    private StandbyService createStandby() {
+        var status =
+                new StandbyStatus(
+                        stores,
+                        settings.identity().clusterId(),
+                        settings.proposals().requestBytesMax(),
+                        environment.wallMillis());
+        status.logTo(environment.events(), node::isRecovering);
+        return new StandbyService(
+                status, proposer, reads, guards.admission(), environment.randomLongs());
+    }
+
+    void measure(Meters meters) {
+        stores.measure(meters);
+        gate.measure(meters);
+        guards.measure(meters);
+        watches.stats().measure(meters);
+        lockWaiters.measure(meters);
+        authentication.measure(meters);
+        maintenance.measure(meters);
+        repeatableWrites.measure(meters);
+        browsing.measure(meters);
+        leases.measure(meters);
+        standby.status().measure(meters);
+    }
+
+    /** Begins the periodic work. */
+    void start() {
+        TaskScheduler timer = environment.timer();
+        timer.every(LEASE_TICK_MILLIS, expirer::tick);
+        timer.every(LEASE_TICK_MILLIS, () -> watches.tick(timer.nanoTime()));
+        guards.start(environment.background());
+        maintenance.start(environment.background());
+    }
+
+    LeaseExpirer expirer() {
+        return expirer;
+    }
+
+    public long revision() {
+        return stores.keys().revision();
+    }
+
+    /** -1 if nothing has been compacted. */
+    public long compactRevision() {
+        return stores.keys().compactRevision();
+    }
+
+    public long keyCount() {
+        return stores.keyCount();
+    }
+
+    /** The number of leases that have not expired. */
+    public int leaseCount() {
+        return stores.leases().count();
+    }
+
+    /** The quota, the alarms, and what rejects writes that do not fit. */
+    public SpaceGuards guards() {
+        return guards;
+    }
+
+    public Authentication authentication() {
+        return authentication;
+    }
+
+    /** The requests that wait for a lock or an election. */
+    public Waiters lockWaiters() {
+        return lockWaiters;
+    }
+
+    public WatchHub watches() {
+        return watches;
+    }
+
+    public Maintenance maintenance() {
+        return maintenance;
+    }
+
+    /** Creates the caller of each request. */
+    public Callers callers() {
+        return callers;
+    }
+
+    public KvService kv() {
+        return kv;
+    }
+
+    /** Writes that clients may send again. */
+    public RepeatableWrites repeatableWrites() {
+        return repeatableWrites;
+    }
+
+    public BrowseService browsing() {
+        return browsing;
+    }
+
+    /** When revisions were made. */
+    public TimeService times() {
+        return times;
+    }
+
+    /** Which prefixes take the most space. */
+    public SpaceService space() {
+        return space;
+    }
+
+    public LeaseService leases() {
+        return leases;
+    }
+
+    /** Lists leases by pages. */
+    public LeasePages leasePages() {
+        return leasePages;
+    }
+
+    public LockService locks() {
+        return locks;
+    }
+
+    public ElectionService elections() {
+        return elections;
+    }
+
+    /** Lists locks and elections by pages. */
+    public LockPages lockPages() {
+        return lockPages;
+    }
+
+    public CompactionService compactions() {
+        return compactions;
+    }
+
+    public StandbyService standby() {
+        return standby;
+    }
+}

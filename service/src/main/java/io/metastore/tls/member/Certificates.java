@@ -1,0 +1,175 @@
+package io.metastore.tls.member;
+
+import io.metastore.jdk.Threads;
+import io.metastore.log.LogLine;
+import io.metastore.tls.FileContents;
+import io.metastore.tls.UnusableCertificateException;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslHandler;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import javax.net.ssl.SSLEngine;
+import org.jboss.logging.Logger;
+
+/**
+ * The certificates that a member uses for one kind of connections. Takes new ones from disk while
+ * it runs: new connections use them, and existing ones stay. Files that cannot be used change
+ * nothing, except for a warning. Thread-safe.
+ */
+public final class Certificates implements AutoCloseable {
+    private static final Logger LOG = Logger.getLogger(Certificates.class);
+
+    /** A new certificate is used after twice this time at most. */
+    private static final long READ_SECONDS = 2;
+
+    private final String use;
+    private final TlsSettings settings;
+    private final Clock clock;
+    private final ScheduledExecutorService reader =
+            Executors.newSingleThreadScheduledExecutor(Threads.named("certificates"));
+
+    private volatile CertificateVersion current;
+    private volatile String problem = "";
+
+    /** The files that {@code current} was made from. Only for {@link #refresh}. */
+    private FileContents used;
+
+    /** The files as they were the last time. Only for {@link #refresh}. */
+    private FileContents latest;
+
+    Certificates(String use, TlsSettings settings, Clock clock) {
+        this.use = use;
+        this.settings = settings;
+        this.clock = clock;
+        this.used = FileContents.read(settings.files());
+        this.latest = used;
+        this.current = CertificateVersion.of(settings, used);
+        report("");
+    }
+
+    /**
+     * Reads the certificates, and from then on every few seconds.
+     *
+     * @param use whom the connections are with, for the log: {@code clients} or {@code peers}
+     * @param settings must be on
+     * @throws UnusableCertificateException naming the file that cannot be used
+     */
+    public static Certificates open(String use, TlsSettings settings) {
+        var certificates = new Certificates(use, settings, Clock.systemUTC());
+        // Never fails: refresh reports what it cannot use.
+        var unused =
+                certificates.reader.scheduleWithFixedDelay(
+                        certificates::refresh, READ_SECONDS, READ_SECONDS, TimeUnit.SECONDS);
+        return certificates;
+    }
+
+    /**
+     * Looks whether the files can be used, without using them.
+     *
+     * @throws UnusableCertificateException naming the file that cannot be used
+     */
+    public static void check(TlsSettings settings) {
+        CertificateVersion.of(settings, FileContents.read(settings.files()));
+    }
+
+    /** A new engine for a connection that another program has opened. */
+    public SSLEngine serverEngine() {
+        return current.server().newEngine(ByteBufAllocator.DEFAULT);
+    }
+
+    /**
+     * Encrypts a connection that another program has opened. The other side can make one handshake
+     * for each connection.
+     *
+     * @param steps runs the expensive steps of the handshake. If it rejects one, the connection is
+     *     closed
+     */
+    public SslHandler serverHandler(Executor steps) {
+        return ServerHandler.of(serverEngine(), false, steps);
+    }
+
+    /**
+     * A new engine for a connection that this program opens. Verifies that the server's certificate
+     * is for this host.
+     */
+    public SSLEngine clientEngine(String host, int port) {
+        return current.client().newEngine(ByteBufAllocator.DEFAULT, host, port);
+    }
+
+    /**
+     * A context for servers on Netty, which always uses the current certificates.
+     *
+     * @param handshakes gives each connection an executor for the expensive steps of its handshake,
+     *     by the IP address of the client. If that rejects one, the connection is closed
+     */
+    public SslContext serverContext(
+            Function<String, Executor> handshakes, HandshakeObserver observer) {
+        return new CurrentServerContext(() -> current.server(), handshakes, observer);
+    }
+
+    /** How the certificates are now. */
+    public CertificateState state() {
+        return new CertificateState(current.expiry(), problem);
+    }
+
+    /** Looks for new files. Only one thread calls this. */
+    void refresh() {
+        FileContents now = FileContents.read(settings.files());
+        // If the files are still changing, their writer may not have finished.
+        boolean settled = now.equals(latest);
+        latest = now;
+        if (!settled) {
+            return;
+        }
+        try {
+            if (!now.equals(used)) {
+                take(now);
+            }
+            report("");
+        } catch (RuntimeException e) {
+            // Not only those that are expected: libraries find many ways to refuse a file.
+            report(e.getMessage() + "; the previous certificates stay in use");
+        }
+    }
+
+    private void take(FileContents files) {
+        CertificateVersion next = CertificateVersion.of(settings, files);
+        Instant time = clock.instant();
+        if (next.expiry().isBefore(time) || next.start().isAfter(time)) {
+            throw new UnusableCertificateException(
+                    "%s is valid only from %s to %s"
+                            .formatted(name(), next.start(), next.expiry()));
+        }
+        current = next;
+        used = files;
+        LogLine.info("uses new certificates for " + use).detail("expiry", next.expiry()).to(LOG);
+    }
+
+    /** Remembers a problem, and warns when it is a new one. */
+    private void report(String found) {
+        String now = found;
+        if (now.isEmpty() && current.expiry().isBefore(clock.instant())) {
+            now = "%s expired on %s".formatted(name(), current.expiry());
+        }
+        if (!now.equals(problem) && !now.isEmpty()) {
+            LogLine.warn("certificates for %s: %s".formatted(use, now)).to(LOG);
+        }
+        problem = now;
+    }
+
+    private String name() {
+        return settings.server().orElseThrow().certificate().toString();
+    }
+
+    /** Stops looking for new files. */
+    @Override
+    public void close() {
+        reader.shutdownNow();
+    }
+}
