@@ -50,4 +50,8 @@ public final class Waiters {
     public int waiting() {
         return waiting.get();
     }
+
+    long rejected() {
+        return rejected.sum();
+    }
 }
