@@ -18,7 +18,7 @@ public class LocationException extends ExplainedFailure {
             super(file + " " + problem);
         }
 
-        Damage(String message) {
+        public Damage(String message) {
             super(message);
         }
     }

@@ -462,4 +462,18 @@ final class ManifestTest {
                 "apiVersion: metastore.io/v1alpha1\nkind: MetaStoreCluster\n" + yaml,
                 MetaStoreCluster.class);
     }
+
+    @Test
+    void a_scheduled_backup_is_encrypted_with_the_key_of_its_cluster() {
+        MetaStoreCluster encrypting =
+                cluster(
+                        """
+     metadata: {name: small, namespace: team, uid: 11111111-2222-3333-4444-555555555555}
+     spec: {backup: {schedule: 0 3 * * *, claimName: backups, keySecret: backup-key}}
+     """);
+
+        MetaStoreBackup backup = Backups.scheduled(encrypting, "first", Instant.EPOCH, "first.db");
+
+        assertThat(backup.getSpec().keySecret()).isEqualTo("backup-key");
+    }
 }

@@ -171,11 +171,22 @@ final class UndoTest {
         }
 
         for (String command :
-                List.of("top --once --interval 100ms", "top --space", "upgrade status")) {
+                List.of(
+                        "top --once --interval 100ms",
+                        "top --space",
+                        "upgrade status",
+                        "log-level")) {
             ok(command + " --user call:c");
             assertThat(run(command + " --user other:o")).isOne();
         }
-        for (String command : List.of("get /config/a", "put a 1", "compaction 2", "user add x:y")) {
+        for (String command :
+                List.of(
+                        "get /config/a",
+                        "put a 1",
+                        "compaction 2",
+                        "user add x:y",
+                        "settings reload",
+                        "log-level debug")) {
             assertThat(run(command + " --user call:c")).as(command).isOne();
             assertThat(script.err()).contains("permission denied");
         }

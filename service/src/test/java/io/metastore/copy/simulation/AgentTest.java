@@ -245,6 +245,19 @@ class AgentTest {
         assertThat(bucket.direct().exists(Location.FORMAT)).isTrue();
     }
 
+    @Test
+    void archived_old_files_hinder_neither_a_restore_nor_the_next_agent() throws IOException {
+        start();
+        stage.work(5 * MINUTE);
+        agent.kill();
+
+        bucket.archivedBefore = world.now() - 2 * MINUTE;
+
+        assertThat(source.had(stage.restore(stage.search().newest()).state())).isTrue();
+        start();
+        stage.assertBackedUp(40 * SECOND);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"bases", "segments"})
     void a_lost_file_ends_the_readiness_until_there_is_a_new_base(String folder)

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
+import io.metastore.continuous.LocationException;
 import io.metastore.continuous.Shelf;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
@@ -40,6 +41,9 @@ final class Bucket {
 
     /** Gives out a base with 100 kB per second. */
     boolean crawlsInBases;
+
+    /** Objects that were written before this time are listed, but cannot be read. */
+    long archivedBefore = Long.MIN_VALUE;
 
     Bucket(World world) {
         this.world = world;
@@ -93,6 +97,14 @@ final class Bucket {
             this.remote = remote;
         }
 
+        private @Nullable Stored readable(String name) {
+            Stored object = objects.get(name);
+            if (object != null && object.millis() < archivedBefore) {
+                throw new LocationException.Damage(show(name) + " is archived");
+            }
+            return object;
+        }
+
         private void travel() throws IOException {
             if (remote) {
                 world.sleep(
@@ -128,13 +140,13 @@ final class Bucket {
         @Override
         public boolean exists(String name) throws IOException {
             travel();
-            return objects.containsKey(name);
+            return readable(name) != null;
         }
 
         @Override
         public @Nullable InputStream open(String name) throws IOException {
             travel();
-            Stored object = objects.get(name);
+            Stored object = readable(name);
             if (object == null) {
                 return null;
             }
