@@ -83,6 +83,12 @@ try_undo() (
     done
 )
 
+# On a terminal, only q ends it.
+try_top() {
+    TERM=xterm timeout 120 script -qec "'$store_launcher' top --endpoints $store_endpoints" /dev/null >/dev/null \
+        < <(while echo q; do sleep 0.5; done) || store_fail "q has not ended top"
+}
+
 # Its member keeps its data on disk, and so needs the library of this platform.
 try_archive() {
     local place=$store_directory/$1 flags=(--storage rocksdb)
@@ -99,6 +105,7 @@ try_archive() {
     fi
     store_start metastore 1 "${flags[@]}"
     [[ $store_scheme != https ]] || try_undo
+    [[ $store_scheme == https ]] || try_top
     try_member "$1"
     unset ETCDCTL_CACERT
     rm -rf "$place"

@@ -44,6 +44,7 @@ final class ArchitectureTest {
                                             resideOutsideOfPackages(
                                                     "io.metastore.cli..",
                                                     "io.metastore.api..",
+                                                    "io.metastore.jdk..",
                                                     "io.metastore.client..")));
 
     /** Parts of the module {@code common} use libraries that only members have. */
