@@ -15,7 +15,6 @@ public final class HandshakeMetrics implements HandshakeObserver {
     private final LongAdder refused = new LongAdder();
     private final RejectionLog rejections;
 
-    // Keeps what the registry reads.
     private final Meters meters;
 
     public HandshakeMetrics(MeterRegistry registry, LongSupplier nanoTime) {

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Counts the requests to the REST interface by route and status. A route is seen from its first
- * request on. Keep it as long as the metrics shall be seen. Any thread.
+ * request on. Any thread.
  */
 public final class HttpMetrics implements RequestObserver {
     private record Answer(Route route, int status) {}
