@@ -1,11 +1,11 @@
 package io.metastore.cli;
 
+import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.etcdctl.LeadingFlags;
-import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.context.Contexts;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.Terminal;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.snapshot.UndoBackups;

@@ -2,8 +2,8 @@ package io.metastore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.flags.Flag;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;

@@ -1,9 +1,9 @@
 package io.metastore.surface;
 
+import io.metastore.cli.command.Command;
 import io.metastore.cli.etcdctl.Etcdctl;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.flags.Terminal;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.EnvironmentDefaults;
 import io.metastore.cli.tool.ToolContext;
@@ -50,7 +50,7 @@ final class CommandSurface {
                 (List<?>) Internals.of("cli.etcdctl.Etcdctl").call(etcdctl, "commands")) {
             add(program, List.of(), (Command) command, reached);
         }
-        Object prefix = Internals.of("cli.etcdctl.flags.Arguments").constant("VARIABLE_PREFIX");
+        Object prefix = Internals.of("cli.flags.Arguments").constant("VARIABLE_PREFIX");
         for (Flag flag : Command.globalFlags()) {
             String variable = prefix + flag.name().toUpperCase(Locale.ROOT).replace('-', '_');
             surface.offers(add(program + " (global)", flag), "variable " + variable);

@@ -1,11 +1,11 @@
 package io.metastore.cli.etcdctl;
 
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.QuotedWords;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
 import io.metastore.disk.UserText;
 import io.metastore.text.Reasons;
 import java.io.IOException;

@@ -1,6 +1,8 @@
 package io.metastore.cli.etcdctl;
 
 import io.metastore.api.EtcdVersion;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.auth.AuthCommands;
 import io.metastore.cli.etcdctl.auth.RoleCommands;
 import io.metastore.cli.etcdctl.auth.UserCommands;
@@ -21,10 +23,7 @@ import io.metastore.cli.etcdctl.cluster.MoveLeaderCommand;
 import io.metastore.cli.etcdctl.cluster.SettingsCommands;
 import io.metastore.cli.etcdctl.cluster.SnapshotCommand;
 import io.metastore.cli.etcdctl.cluster.UpgradeCommands;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
 import io.metastore.cli.etcdctl.context.ContextCommands;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
 import io.metastore.cli.etcdctl.kv.CompactionCommand;
 import io.metastore.cli.etcdctl.kv.DelCommand;
 import io.metastore.cli.etcdctl.kv.GetCommand;
@@ -38,6 +37,7 @@ import io.metastore.cli.etcdctl.top.TopCommand;
 import io.metastore.cli.etcdctl.transfer.FileCommands;
 import io.metastore.cli.etcdctl.transfer.MirrorCommand;
 import io.metastore.cli.etcdctl.undo.RevisionCommands;
+import io.metastore.cli.flags.ExitCodes;
 import java.util.List;
 
 /** All commands. Only those that are needed are created, because that takes time. */

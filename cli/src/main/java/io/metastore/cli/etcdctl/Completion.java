@@ -1,7 +1,7 @@
 package io.metastore.cli.etcdctl;
 
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.flags.Flag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,8 +1,8 @@
 package io.metastore.cli.etcdctl;
 
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.ExitCodes;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.Locale;

@@ -2,10 +2,10 @@ package io.metastore.cli.etcdctl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Interaction;
-import io.metastore.cli.etcdctl.flags.Terminal;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Interaction;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.text.Reasons;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.metastore.cli.etcdctl;
 
-import io.metastore.cli.etcdctl.command.Command;
+import io.metastore.cli.command.Command;
 import io.metastore.cli.etcdctl.context.Contexts;
-import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.output.Output;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.Output;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package io.metastore.cli.tool;
 
+import io.metastore.cli.flags.GoBoolean;
 import io.metastore.text.GoDuration;
 import java.time.Duration;
 import java.util.Locale;

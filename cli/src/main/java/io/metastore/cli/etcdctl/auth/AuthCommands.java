@@ -10,10 +10,10 @@ import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
 import io.metastore.api.etcdserverpb.AuthStatusRequest;
 import io.metastore.api.etcdserverpb.AuthStatusResponse;
 import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.output.PlainAnswer;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.output.PlainAnswer;
 import java.util.List;
 
 /** Turns authentication on and off. */

@@ -1,9 +1,9 @@
 package io.metastore.cli.etcdctl.auth;
 
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.flags.Terminal;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Terminal;
 
 /** Reads a new password: twice from a terminal, or once from standard input. */
 final class NewPassword {

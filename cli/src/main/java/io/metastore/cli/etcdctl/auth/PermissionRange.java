@@ -3,10 +3,10 @@ package io.metastore.cli.etcdctl.auth;
 import com.google.protobuf.ByteString;
 import io.metastore.api.RangeEnds;
 import io.metastore.api.authpb.Permission;
-import io.metastore.cli.etcdctl.flags.Arguments;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.flags.Numbers;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Numbers;
 import java.util.Comparator;
 import java.util.List;
 

@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.RangeEnds;
 import io.metastore.api.authpb.Permission;
 import io.metastore.api.etcdserverpb.AuthRoleGetResponse;
-import io.metastore.cli.etcdctl.output.Answer;
-import io.metastore.cli.etcdctl.output.Lines;
+import io.metastore.cli.output.Answer;
+import io.metastore.cli.output.Lines;
 
 /** The permissions of a role. */
 record RoleAnswer(String role, AuthRoleGetResponse message) implements Answer {

@@ -9,11 +9,11 @@ import io.metastore.api.etcdserverpb.AuthRoleGetRequest;
 import io.metastore.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.metastore.api.etcdserverpb.AuthRoleListRequest;
 import io.metastore.api.etcdserverpb.AuthRoleRevokePermissionRequest;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.output.Confirmation;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.output.Confirmation;
 import java.util.List;
 import java.util.Locale;
 

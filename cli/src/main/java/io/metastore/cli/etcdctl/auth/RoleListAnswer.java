@@ -2,9 +2,9 @@ package io.metastore.cli.etcdctl.auth;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.AuthRoleListResponse;
-import io.metastore.cli.etcdctl.output.Answer;
-import io.metastore.cli.etcdctl.output.GoQuote;
-import io.metastore.cli.etcdctl.output.Lines;
+import io.metastore.cli.output.Answer;
+import io.metastore.cli.output.GoQuote;
+import io.metastore.cli.output.Lines;
 import java.util.stream.Collectors;
 
 /** The names of all roles. */

@@ -15,13 +15,13 @@ import io.metastore.api.etcdserverpb.AuthUserListRequest;
 import io.metastore.api.etcdserverpb.AuthUserListResponse;
 import io.metastore.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.metastore.api.etcdserverpb.ResponseHeader;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.output.Confirmation;
-import io.metastore.cli.etcdctl.output.PlainAnswer;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.Confirmation;
+import io.metastore.cli.output.PlainAnswer;
 import java.util.List;
 
 /** Manages users. */

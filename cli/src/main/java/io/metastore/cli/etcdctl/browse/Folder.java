@@ -3,10 +3,10 @@ package io.metastore.cli.etcdctl.browse;
 import com.google.protobuf.ByteString;
 import io.metastore.api.RangeEnds;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.cli.etcdctl.command.Client;
+import io.metastore.cli.command.Client;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
-import io.metastore.cli.etcdctl.output.LineAnswer;
+import io.metastore.cli.output.LineAnswer;
 import java.util.Map;
 import java.util.function.Consumer;
 

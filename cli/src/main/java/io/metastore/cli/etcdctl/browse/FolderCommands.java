@@ -2,11 +2,11 @@ package io.metastore.cli.etcdctl.browse;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.output.LineAnswer;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.LineAnswer;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -4,12 +4,12 @@ import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.flags.Numbers;
+import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.KeyRange;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Numbers;
 import java.util.Map;
 
 /** The keys that a check writes and deletes again. */

@@ -1,10 +1,10 @@
 package io.metastore.cli.etcdctl.cluster;
 
 import io.metastore.cli.bench.report.SeriesResult;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
 import java.time.Duration;
 import java.util.Map;
 

@@ -3,12 +3,12 @@ package io.metastore.cli.etcdctl.cluster;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.DefragmentRequest;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
-import io.metastore.cli.etcdctl.command.Client;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.command.RpcErrors;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.output.GoTime;
+import io.metastore.cli.command.Client;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.command.RpcErrors;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.output.GoTime;
 import java.util.List;
 
 /** Returns unused space of members to the system, one member after the other. */

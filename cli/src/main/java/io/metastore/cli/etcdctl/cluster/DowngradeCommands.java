@@ -3,11 +3,11 @@ package io.metastore.cli.etcdctl.cluster;
 import io.metastore.api.etcdserverpb.DowngradeRequest;
 import io.metastore.api.etcdserverpb.DowngradeRequest.DowngradeAction;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.output.PlainAnswer;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.output.PlainAnswer;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,9 +1,9 @@
 package io.metastore.cli.etcdctl.cluster;
 
 import com.google.protobuf.Message;
-import io.metastore.cli.etcdctl.output.Answer;
-import io.metastore.cli.etcdctl.output.GoJson;
-import io.metastore.cli.etcdctl.output.Lines;
+import io.metastore.cli.output.Answer;
+import io.metastore.cli.output.GoJson;
+import io.metastore.cli.output.Lines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

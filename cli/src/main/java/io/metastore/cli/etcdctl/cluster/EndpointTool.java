@@ -19,7 +19,7 @@ import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.etcdctl.cluster.EndpointCommands.Report;
 import io.metastore.cli.etcdctl.cluster.EndpointHealthCommand.Health;
-import io.metastore.cli.etcdctl.output.GoJson;
+import io.metastore.cli.output.GoJson;
 import io.metastore.cli.tool.CommandGroup;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;

@@ -1,6 +1,6 @@
 package io.metastore.cli.etcdctl.cluster;
 
-import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.command.Invocation;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.metastore.cli.etcdctl.cluster;
 
-import io.metastore.cli.etcdctl.output.GoJson;
+import io.metastore.cli.output.GoJson;
 import io.metastore.cli.tool.CommandGroup;
 import io.metastore.cli.tool.MemberId;
 import io.metastore.cli.tool.ToolContext;

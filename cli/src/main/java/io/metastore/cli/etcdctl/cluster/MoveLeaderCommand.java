@@ -4,13 +4,13 @@ import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.MoveLeaderRequest;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
-import io.metastore.cli.etcdctl.command.Client;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Numbers;
-import io.metastore.cli.etcdctl.output.PlainAnswer;
+import io.metastore.cli.command.Client;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Numbers;
+import io.metastore.cli.output.PlainAnswer;
 import java.util.List;
 
 /** Makes another member the leader. */

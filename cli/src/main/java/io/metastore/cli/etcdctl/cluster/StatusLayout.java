@@ -3,7 +3,7 @@ package io.metastore.cli.etcdctl.cluster;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.etcdctl.cluster.EndpointCommands.Report;
-import io.metastore.cli.etcdctl.output.Lines;
+import io.metastore.cli.output.Lines;
 import io.metastore.text.ByteSize;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.cli.etcdctl.output.GoJson;
+import io.metastore.cli.output.GoJson;
 import io.metastore.cli.tool.CommandGroup;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.MemberWithoutUrl;

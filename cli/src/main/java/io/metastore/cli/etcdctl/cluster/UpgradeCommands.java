@@ -4,11 +4,11 @@ import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.FinishUpgradeResponse;
 import io.metastore.api.admin.UpgradeStatusRequest;
 import io.metastore.api.admin.UpgradeStatusResponse;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
 
 /** Shows and finishes an upgrade of the members' programs. */
 public final class UpgradeCommands {

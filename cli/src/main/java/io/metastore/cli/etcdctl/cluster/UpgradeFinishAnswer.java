@@ -1,8 +1,8 @@
 package io.metastore.cli.etcdctl.cluster;
 
 import io.metastore.api.admin.FinishUpgradeResponse;
-import io.metastore.cli.etcdctl.output.Answer;
-import io.metastore.cli.etcdctl.output.Lines;
+import io.metastore.cli.output.Answer;
+import io.metastore.cli.output.Lines;
 
 /** What {@code upgrade finish} has done. */
 record UpgradeFinishAnswer(FinishUpgradeResponse message) implements Answer {

@@ -1,7 +1,7 @@
 package io.metastore.cli.etcdctl.context;
 
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.tool.YamlFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.metastore.cli.etcdctl.context;
 
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

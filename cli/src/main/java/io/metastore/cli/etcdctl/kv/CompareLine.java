@@ -3,9 +3,9 @@ package io.metastore.cli.etcdctl.kv;
 import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.Compare.CompareResult;
 import io.metastore.api.etcdserverpb.Compare.CompareTarget;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Numbers;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Numbers;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -3,7 +3,7 @@ package io.metastore.cli.etcdctl.kv;
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.cli.etcdctl.output.GoQuote;
+import io.metastore.cli.output.GoQuote;
 import io.metastore.kubernetes.KubernetesValue;
 import io.metastore.kubernetes.KubernetesValue.Form;
 import io.metastore.kubernetes.KubernetesValues;

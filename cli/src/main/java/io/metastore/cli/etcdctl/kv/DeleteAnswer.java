@@ -1,8 +1,8 @@
 package io.metastore.cli.etcdctl.kv;
 
 import io.metastore.api.etcdserverpb.DeleteRangeResponse;
-import io.metastore.cli.etcdctl.output.Answer;
-import io.metastore.cli.etcdctl.output.Lines;
+import io.metastore.cli.output.Answer;
+import io.metastore.cli.output.Lines;
 
 /** Keys that were deleted. */
 record DeleteAnswer(DeleteRangeResponse message) implements Answer {

@@ -6,8 +6,8 @@ import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeRequest.SortOrder;
 import io.metastore.api.etcdserverpb.RangeResponse;
-import io.metastore.cli.etcdctl.command.Client;
-import io.metastore.cli.etcdctl.output.GoQuote;
+import io.metastore.cli.command.Client;
+import io.metastore.cli.output.GoQuote;
 
 /**
  * The keys that a request would delete.

@@ -5,8 +5,8 @@ import com.google.protobuf.Message;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.Event.EventType;
-import io.metastore.cli.etcdctl.output.Answer;
-import io.metastore.cli.etcdctl.output.Lines;
+import io.metastore.cli.output.Answer;
+import io.metastore.cli.output.Lines;
 
 /**
  * Events of a watcher as differences: {@code +} for a new key, {@code -} for a deleted one, and

@@ -2,11 +2,11 @@ package io.metastore.cli.etcdctl.kv;
 
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
-import io.metastore.cli.etcdctl.command.ChildProcess;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.output.GoQuote;
+import io.metastore.cli.command.ChildProcess;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.output.GoQuote;
 import java.util.List;
 import java.util.Map;
 

@@ -3,10 +3,10 @@ package io.metastore.cli.etcdctl.kv;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeRequest.SortOrder;
 import io.metastore.api.etcdserverpb.RangeRequest.SortTarget;
-import io.metastore.cli.etcdctl.flags.Arguments;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
 import java.util.List;
 import java.util.Locale;
 

@@ -2,9 +2,9 @@ package io.metastore.cli.etcdctl.kv;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.RangeEnds;
-import io.metastore.cli.etcdctl.flags.Arguments;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.Numbers;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Numbers;
 import java.util.List;
 
 /**

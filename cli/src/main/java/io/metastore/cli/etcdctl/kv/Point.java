@@ -1,7 +1,7 @@
 package io.metastore.cli.etcdctl.kv;
 
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
 import io.metastore.text.Times;
 import java.time.Clock;
 import java.time.Instant;

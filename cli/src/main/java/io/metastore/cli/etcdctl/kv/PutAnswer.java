@@ -1,8 +1,8 @@
 package io.metastore.cli.etcdctl.kv;
 
 import io.metastore.api.etcdserverpb.PutResponse;
-import io.metastore.cli.etcdctl.output.Answer;
-import io.metastore.cli.etcdctl.output.Lines;
+import io.metastore.cli.output.Answer;
+import io.metastore.cli.output.Lines;
 
 /** A key that was written. */
 record PutAnswer(PutResponse message) implements Answer {

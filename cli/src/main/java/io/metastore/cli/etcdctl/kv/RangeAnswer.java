@@ -3,10 +3,10 @@ package io.metastore.cli.etcdctl.kv;
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.cli.etcdctl.output.Answer;
-import io.metastore.cli.etcdctl.output.GoJson;
-import io.metastore.cli.etcdctl.output.GoQuote;
-import io.metastore.cli.etcdctl.output.Lines;
+import io.metastore.cli.output.Answer;
+import io.metastore.cli.output.GoJson;
+import io.metastore.cli.output.GoQuote;
+import io.metastore.cli.output.Lines;
 import io.metastore.cli.tool.TextTable;
 import java.util.stream.Collectors;
 

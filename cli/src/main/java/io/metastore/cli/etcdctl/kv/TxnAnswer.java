@@ -2,8 +2,8 @@ package io.metastore.cli.etcdctl.kv;
 
 import io.metastore.api.etcdserverpb.ResponseOp;
 import io.metastore.api.etcdserverpb.TxnResponse;
-import io.metastore.cli.etcdctl.output.Answer;
-import io.metastore.cli.etcdctl.output.Lines;
+import io.metastore.cli.output.Answer;
+import io.metastore.cli.output.Lines;
 
 /** A transaction and the results of its operations. */
 record TxnAnswer(TxnResponse message) implements Answer {

@@ -1,10 +1,10 @@
 package io.metastore.cli.etcdctl.kv;
 
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
-import io.metastore.cli.etcdctl.flags.Arguments;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.flags.Numbers;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Numbers;
 import java.util.List;
 import java.util.Map;
 

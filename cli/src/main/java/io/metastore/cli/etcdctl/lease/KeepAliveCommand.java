@@ -2,12 +2,12 @@ package io.metastore.cli.etcdctl.lease;
 
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.flags.Numbers;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Numbers;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -6,7 +6,7 @@ import io.grpc.stub.StreamObserver;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveResponse;
-import io.metastore.cli.etcdctl.command.Client;
+import io.metastore.cli.command.Client;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;

@@ -6,13 +6,13 @@ import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
 import io.metastore.api.etcdserverpb.LeaseRevokeResponse;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.command.RpcErrors;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.flags.Numbers;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.command.RpcErrors;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Numbers;
 import java.util.List;
 
 /** Grants, lists, renews and revokes leases. */

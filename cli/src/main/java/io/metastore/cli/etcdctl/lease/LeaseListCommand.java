@@ -5,11 +5,11 @@ import io.metastore.api.etcdserverpb.LeaseLeasesRequest;
 import io.metastore.api.etcdserverpb.LeaseStatus;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
-import io.metastore.cli.etcdctl.output.GoQuote;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.GoQuote;
 import java.util.stream.Collectors;
 
 /** Lists leases. */

@@ -1,11 +1,11 @@
 package io.metastore.cli.etcdctl.lock;
 
-import io.metastore.cli.etcdctl.command.ChildProcess;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.command.ChildProcess;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
 import io.metastore.client.Held;
 import io.metastore.client.Mutex;
 import io.metastore.client.kv.Txn;

@@ -1,7 +1,7 @@
 package io.metastore.cli.etcdctl.top;
 
 import com.google.protobuf.ByteString;
-import io.metastore.cli.etcdctl.output.GoQuote;
+import io.metastore.cli.output.GoQuote;
 import java.util.List;
 import java.util.Locale;
 

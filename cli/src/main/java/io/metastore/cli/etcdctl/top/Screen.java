@@ -1,6 +1,6 @@
 package io.metastore.cli.etcdctl.top;
 
-import io.metastore.cli.etcdctl.flags.Terminal;
+import io.metastore.cli.flags.Terminal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -2,15 +2,15 @@ package io.metastore.cli.etcdctl.transfer;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
-import io.metastore.cli.etcdctl.output.GoJson;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.output.GoJson;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -2,14 +2,14 @@ package io.metastore.cli.etcdctl.transfer;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.metastore.cli.etcdctl.command.Client;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.command.RpcErrors;
-import io.metastore.cli.etcdctl.flags.Arguments;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.command.Client;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.command.RpcErrors;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
 import java.util.Set;
 
 /** Copies keys to another cluster and keeps them equal until it is interrupted. */

@@ -5,7 +5,7 @@ import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.cli.etcdctl.command.Client;
+import io.metastore.cli.command.Client;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import java.util.Iterator;

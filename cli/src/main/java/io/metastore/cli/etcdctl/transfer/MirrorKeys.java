@@ -1,12 +1,12 @@
 package io.metastore.cli.etcdctl.transfer;
 
 import com.google.protobuf.ByteString;
-import io.metastore.cli.etcdctl.command.Client;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.Arguments;
-import io.metastore.cli.etcdctl.flags.Numbers;
+import io.metastore.cli.command.Client;
+import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Numbers;
 
 /**
  * Which keys a mirror copies, and where to.

@@ -1,6 +1,6 @@
 package io.metastore.cli.etcdctl.transfer;
 
-import io.metastore.cli.etcdctl.flags.Terminal;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.jdk.Threads;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;

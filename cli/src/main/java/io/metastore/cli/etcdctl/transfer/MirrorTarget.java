@@ -7,7 +7,7 @@ import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
-import io.metastore.cli.etcdctl.command.Client;
+import io.metastore.cli.command.Client;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

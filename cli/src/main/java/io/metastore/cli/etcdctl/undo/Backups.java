@@ -2,9 +2,9 @@ package io.metastore.cli.etcdctl.undo;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.Point;
+import io.metastore.cli.flags.Flag;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;

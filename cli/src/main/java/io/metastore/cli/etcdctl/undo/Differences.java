@@ -2,7 +2,7 @@ package io.metastore.cli.etcdctl.undo;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.cli.etcdctl.output.LineAnswer;
+import io.metastore.cli.output.LineAnswer;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;

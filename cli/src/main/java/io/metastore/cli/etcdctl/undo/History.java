@@ -8,7 +8,7 @@ import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
-import io.metastore.cli.etcdctl.command.Invocation;
+import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;

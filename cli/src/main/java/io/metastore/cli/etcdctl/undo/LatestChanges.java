@@ -2,8 +2,8 @@ package io.metastore.cli.etcdctl.undo;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.mvccpb.Event;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.output.LineAnswer;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.output.LineAnswer;
 import io.metastore.text.Times;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

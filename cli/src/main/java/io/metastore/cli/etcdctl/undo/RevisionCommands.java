@@ -1,14 +1,14 @@
 package io.metastore.cli.etcdctl.undo;
 
 import com.google.protobuf.ByteString;
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.command.Invocation;
-import io.metastore.cli.etcdctl.flags.CommandFailure;
-import io.metastore.cli.etcdctl.flags.ExitCodes;
-import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.KeyPages;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.TimeFlags;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
 import java.util.List;
 
 /** Compares keys at two revisions, and returns keys to an earlier one. */

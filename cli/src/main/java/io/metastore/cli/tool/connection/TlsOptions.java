@@ -1,7 +1,7 @@
 package io.metastore.cli.tool.connection;
 
 import io.grpc.netty.GrpcSslContexts;
-import io.metastore.cli.tool.GoBoolean;
+import io.metastore.cli.flags.GoBoolean;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.tls.AllowedNames;

@@ -2,9 +2,9 @@ package io.metastore.cli.etcdctl.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.cli.etcdctl.command.Command;
-import io.metastore.cli.etcdctl.flags.Arguments;
-import io.metastore.cli.etcdctl.flags.Flag;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.metastore.cli.tool.snapshot;
 
-import io.metastore.cli.etcdctl.flags.Numbers;
 import io.metastore.cli.etcdctl.transfer.FileCommands;
+import io.metastore.cli.flags.Numbers;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ProgressOption;
 import io.metastore.cli.tool.ToolContext;

@@ -1,7 +1,7 @@
 package io.metastore.cli.tool.snapshot;
 
-import io.metastore.cli.etcdctl.flags.CommandFailure;
 import io.metastore.cli.etcdctl.kv.Point;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;

@@ -1,6 +1,6 @@
 package io.metastore.cli.tool.snapshot;
 
-import io.metastore.cli.etcdctl.flags.CommandFailure;
+import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.s3.ObjectStoreException;
 import io.metastore.text.Reasons;

@@ -4,7 +4,7 @@ import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
-import io.metastore.cli.etcdctl.flags.Terminal;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.ToolContext;

@@ -1,0 +1,218 @@
+package io.metastore.cli.command;
+
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.etcdserverpb.ClusterGrpc;
+import io.metastore.api.etcdserverpb.MemberListRequest;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Terminal;
+import io.metastore.cli.output.Answer;
+import io.metastore.cli.output.Output;
+import io.metastore.cli.tool.Endpoint;
+import io.metastore.client.grpc.Failover;
+import io.metastore.jdk.Threads;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
+
+/** One call of a command. The connection opens when it is first used. Used by one thread. */
+public final class Invocation implements AutoCloseable {
+    /** The name under which this program is nothing but etcd's client. */
+    public static final String ETCDCTL = "etcdctl";
+
+    private static final long RECONNECT_MILLIS = 200;
+
+    private final String program;
+    private final Arguments arguments;
+    private final Terminal terminal;
+    private final Output output;
+    private @Nullable Credentials credentials;
+    private @Nullable Client client;
+    private boolean reconnects;
+
+    /**
+     * @param program the name that the user has called
+     */
+    public Invocation(String program, Arguments arguments, Terminal terminal) {
+        this.program = program;
+        this.arguments = arguments;
+        this.terminal = terminal;
+        this.output = new Output(arguments, terminal);
+    }
+
+    /** Whether the command must behave like etcdctl even where something else would be better. */
+    public boolean isEtcdctl() {
+        return program.equals(ETCDCTL);
+    }
+
+    public Arguments arguments() {
+        return arguments;
+    }
+
+    public Terminal terminal() {
+        return terminal;
+    }
+
+    public Output output() {
+        return output;
+    }
+
+    public void print(Answer answer) {
+        output.print(answer);
+    }
+
+    /** The connection to the cluster. */
+    public Client client() {
+        if (client == null) {
+            try {
+                client = Client.open(arguments, credentials());
+            } catch (CommandFailure e) {
+                // A sign-in that fails is then one more lost connection.
+                throw reconnects && e.getCause() instanceof StatusRuntimeException lost ? lost : e;
+            }
+        }
+        return client;
+    }
+
+    /** A connection to one particular member. The caller closes it. */
+    public Client connectTo(String endpoint) {
+        return Client.open(arguments.with("endpoints", endpoint), credentials());
+    }
+
+    /** A connection with other flags, for example to another cluster. The caller closes it. */
+    public Client connect(Arguments others) {
+        return Client.open(others, Credentials.of(others, terminal));
+    }
+
+    /** The endpoints that the user has named, with their schemes. */
+    public List<String> endpoints() {
+        return Client.options(arguments).endpoints().stream().map(Endpoint::toString).toList();
+    }
+
+    /**
+     * The client URLs of all members, or the given endpoints if no member responds, accepts the
+     * password or knows a URL.
+     */
+    public List<String> allEndpoints() {
+        try {
+            List<String> urls =
+                    client()
+                            .stub(ClusterGrpc::newBlockingStub)
+                            .memberList(MemberListRequest.getDefaultInstance())
+                            .getMembersList()
+                            .stream()
+                            .flatMap(member -> member.getClientURLsList().stream())
+                            .toList();
+            return urls.isEmpty() ? endpoints() : urls;
+        } catch (StatusRuntimeException | CommandFailure noMember) {
+            return endpoints();
+        }
+    }
+
+    /**
+     * Reads a page that a member serves over HTTP.
+     *
+     * @throws IOException with a reason for users, if the member cannot be reached or has no such
+     *     page
+     */
+    public String page(String endpoint, String path) throws IOException {
+        return Client.options(arguments)
+                .page(Endpoint.parse(endpoint), path, credentials().authorization());
+    }
+
+    /**
+     * Begins to fetch a file that a member needs some time to make, on a thread of its own.
+     *
+     * @return fails like {@link #page}
+     */
+    public Future<byte[]> download(String endpoint, String path, Duration making) {
+        var options = Client.options(arguments);
+        String user = credentials().authorization();
+        var file =
+                new FutureTask<>(
+                        () -> options.download(Endpoint.parse(endpoint), path, user, making));
+        Threads.start("download", file);
+        return file;
+    }
+
+    /** The flags with which another command uses the same connection. Includes the password. */
+    public List<String> connectionFlags() {
+        List<String> flags = new ArrayList<>(arguments.given(Command.globalFlags()));
+        Credentials known = credentials();
+        if (!known.user().isEmpty()) {
+            flags.add("--user=" + known.user());
+            flags.add("--password=" + known.password());
+        }
+        return flags;
+    }
+
+    /** Fails if the password is wrong. Does nothing without a user. */
+    public void signIn() {
+        if (!credentials().user().isEmpty()) {
+            var unused = client();
+            disconnect();
+        }
+    }
+
+    /** For a command whose standard input is data, of which no line may become a password. */
+    public void neverAskForPassword() {
+        credentials =
+                Credentials.of(
+                        arguments,
+                        () -> {
+                            terminal.note(
+                                    "not signing in: this command cannot ask for the password; set"
+                                            + " ETCDCTL_PASSWORD");
+                            return "";
+                        });
+    }
+
+    /** Asks for a missing password only once. */
+    private Credentials credentials() {
+        if (credentials == null) {
+            credentials = Credentials.of(arguments, terminal);
+        }
+        return credentials;
+    }
+
+    /**
+     * Prepares the next attempt of a command that runs until it is interrupted.
+     *
+     * @throws StatusRuntimeException the failure, unless another member may do better
+     */
+    public void reconnectAfter(StatusRuntimeException failure) {
+        if (!Failover.isOfMember(failure.getStatus())) {
+            throw failure;
+        }
+        disconnect();
+        reconnects = true;
+        pause(RECONNECT_MILLIS);
+    }
+
+    public void pause(long millis) {
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CommandFailure(ExitCodes.INTERRUPTED, "interrupted");
+        }
+    }
+
+    /** Closes the connection. The next request opens a new one, perhaps to another member. */
+    public void disconnect() {
+        if (client != null) {
+            client.close();
+            client = null;
+        }
+    }
+
+    @Override
+    public void close() {
+        disconnect();
+    }
+}

@@ -1,0 +1,50 @@
+package io.metastore.cli.command;
+
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.EtcdError;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.tool.connection.Connection;
+import java.util.Optional;
+
+/**
+ * Explains failures whose message does not say what to do. Above all, requests wait for a
+ * connection until their timeout, and their failure does not say why there was none.
+ */
+public final class Remedy {
+    private static final String SLOW =
+            "A member responds, but has not completed the request in time. Do the members have a"
+                    + " leader? To wait longer, use --command-timeout.";
+    private static final String SIGN_IN =
+            "The cluster requires a user. Use --user, or --cert and --key with a certificate of a"
+                    + " user.";
+
+    private Remedy() {}
+
+    /** What may help; empty if the message of the failure is enough. */
+    public static Optional<String> of(RuntimeException failure, Arguments arguments) {
+        Throwable origin = failure.getCause() == null ? failure : failure.getCause();
+        if (!(origin instanceof StatusRuntimeException request)) {
+            return Optional.empty();
+        }
+        return switch (request.getStatus().getCode()) {
+            case DEADLINE_EXCEEDED -> whySilent(arguments).or(() -> Optional.of(SLOW));
+            case UNAVAILABLE ->
+                    RpcErrors.isOfMember(request) ? Optional.empty() : whySilent(arguments);
+            // This is how addresses that serve only HTTP refuse gRPC.
+            case UNIMPLEMENTED -> whySilent(arguments);
+            case INVALID_ARGUMENT ->
+                    RpcErrors.message(request).equals(EtcdError.USER_EMPTY.message())
+                            ? Optional.of(SIGN_IN)
+                            : Optional.empty();
+            case RESOURCE_EXHAUSTED ->
+                    RpcErrors.message(request).equals(EtcdError.NO_SPACE.message())
+                            ? Optional.of(Connection.MAKE_SPACE)
+                            : Optional.empty();
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> whySilent(Arguments arguments) {
+        return Client.options(arguments).whySilent();
+    }
+}

@@ -1,5 +1,0 @@
-/** What all commands have in common: their description, the connection and the output. */
-@NullMarked
-package io.metastore.cli.etcdctl.command;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Flags in the notation of etcdctl, and the environment of a command. Knows no commands. */
-@NullMarked
-package io.metastore.cli.etcdctl.flags;
-
-import org.jspecify.annotations.NullMarked;

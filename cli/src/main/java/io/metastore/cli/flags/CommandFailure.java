@@ -1,0 +1,34 @@
+package io.metastore.cli.flags;
+
+import org.jspecify.annotations.Nullable;
+
+/** A command failed. The message is printed after {@code Error: }. */
+public final class CommandFailure extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final int exitCode;
+
+    public CommandFailure(int exitCode, String message) {
+        this(exitCode, message, null);
+    }
+
+    public CommandFailure(int exitCode, String message, @Nullable Throwable cause) {
+        super(message, cause, false, false);
+        this.exitCode = exitCode;
+    }
+
+    /** A failure because of missing, excess or contradictory arguments. */
+    public static CommandFailure arguments(String message) {
+        return new CommandFailure(ExitCodes.BAD_ARGUMENTS, message);
+    }
+
+    /** The same failure with the place in the user's input that has caused it. */
+    public CommandFailure at(String file, long line) {
+        return new CommandFailure(
+                exitCode, "%s, line %d: %s".formatted(file, line, getMessage()), getCause());
+    }
+
+    public int exitCode() {
+        return exitCode;
+    }
+}

@@ -1,0 +1,5 @@
+/** Flags in the notation of etcdctl, and the environment of a command. Knows no commands. */
+@NullMarked
+package io.metastore.cli.flags;
+
+import org.jspecify.annotations.NullMarked;

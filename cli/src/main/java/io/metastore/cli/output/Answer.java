@@ -1,0 +1,55 @@
+package io.metastore.cli.output;
+
+import com.google.protobuf.Message;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.tool.TextTable;
+import java.util.List;
+
+/** A response that can be printed in the formats of etcdctl. */
+public interface Answer {
+    /** The response itself, for the formats {@code json} and {@code protobuf}. */
+    Message message();
+
+    /** Short lines for people. */
+    void simple(Lines lines);
+
+    /** One line for each field. */
+    default void fields(Lines lines) {
+        throw unsupported("fields");
+    }
+
+    default byte[] protobuf() {
+        return message().toByteArray();
+    }
+
+    /** The headings, followed by the rows. */
+    default List<List<String>> table() {
+        throw unsupported("table");
+    }
+
+    /** The table with its borders. */
+    default String tableText() {
+        return TextTable.of(table(), true);
+    }
+
+    /** The values without anything between them. */
+    default byte[] raw() {
+        throw unsupported("raw");
+    }
+
+    /**
+     * One line of JSON.
+     *
+     * @param hex whether member IDs are shown in hexadecimal
+     */
+    default String json(boolean hex) {
+        return GoJson.line(message());
+    }
+
+    /** The failure of a response that does not have a format. */
+    static CommandFailure unsupported(String format) {
+        return new CommandFailure(
+                ExitCodes.BAD_FEATURE, format + " not supported as output format");
+    }
+}
