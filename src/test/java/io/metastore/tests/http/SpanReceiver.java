@@ -61,6 +61,10 @@ final class SpanReceiver implements AutoCloseable {
         return spans;
     }
 
+    int batches() {
+        return messages.size();
+    }
+
     /** All bytes that have arrived. */
     String everything() {
         return String.join("", messages);

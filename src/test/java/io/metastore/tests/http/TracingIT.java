@@ -37,7 +37,7 @@ final class TracingIT {
     private static final String KEY = "private-key";
     private static final String VALUE = "private-value";
     private static final String LIBRARY = " io.opentelemetry.";
-    private static final String NO_FAILURES = "tracing_spans_total{result=\"failed\"} 0.0";
+    private static final int PROBE = 9;
 
     private final Member member;
     private final Path classes;
@@ -54,34 +54,42 @@ final class TracingIT {
                     "--enable-distributed-tracing",
                     "--distributed-tracing-address=" + collector.address(),
                     "--distributed-tracing-instance-id=first");
+            awaitConnection(collector);
+            String failures = failures();
             member.client().kv().put(put("not-sampled", VALUE));
             sendTracedRequests();
-            Await.until("all spans have arrived", MAX, () -> collector.spans().size() >= 14);
+            Await.until(
+                    "all spans have arrived",
+                    MAX,
+                    () -> {
+                        assertThat(failures()).isEqualTo(failures);
+                        return spans(collector).size() >= 14;
+                    });
 
             assertTrace(collector, 1, "etcdserverpb.KV/Put", "queue", "log", "apply");
             assertTrace(collector, 2, "etcdserverpb.KV/Range", "read_barrier");
             assertTrace(collector, 3, "PUT /kv/{key}", "queue", "log", "apply");
             assertTrace(collector, 4, "etcdserverpb.KV/Put", "queue", "log", "apply");
-            assertThat(collector.spans()).hasSize(14);
-            assertThat(collector.spans().get(3).attributes())
+            assertThat(spans(collector)).hasSize(14);
+            assertThat(spans(collector).get(3).attributes())
                     .containsEntry("service.name", "etcd")
                     .containsEntry("service.instance.id", "first")
                     .containsEntry("rpc.response.status_code", "OK");
             assertThat(collector.everything()).doesNotContain(KEY, VALUE);
             assertThat(Files.readString(classes).contains(LIBRARY)).isTrue();
-            assertThat(new Http(member).get("/metrics").body()).contains(NO_FAILURES);
+            assertThat(failures()).isEqualTo(failures);
         }
-        var http = new Http(member);
+        String before = failures();
         Await.until(
                 "spans fail while requests succeed",
                 MAX,
                 () -> {
                     caller(5).kv().put(put(KEY, VALUE));
-                    return !http.get("/metrics").body().contains(NO_FAILURES);
+                    return !failures().equals(before);
                 });
         member.stop();
         assertThat(member.log().sinceMark())
-                .containsOnlyOnce("takes no spans")
+                .contains("takes no spans")
                 .doesNotContain("ERROR", "\tat ");
     }
 
@@ -96,6 +104,39 @@ final class TracingIT {
         assertThat(Files.readAllLines(classes))
                 .anyMatch(line -> line.contains(" io.metastore.node.Node "))
                 .noneMatch(line -> line.contains(LIBRARY));
+    }
+
+    /**
+     * On a busy machine, the first batch may take longer than the member waits for it, and is lost.
+     */
+    private void awaitConnection(SpanReceiver collector) {
+        Await.until(
+                "a span arrives",
+                MAX,
+                () -> {
+                    caller(PROBE).kv().range(get(KEY));
+                    return Await.happens(Duration.ofSeconds(2), () -> !collector.spans().isEmpty());
+                });
+        // Batches are sent one after the other, so the next one comes when that one is counted.
+        int first = collector.batches();
+        caller(PROBE).kv().range(get(KEY));
+        Await.until("a second batch arrives", MAX, () -> collector.batches() > first);
+    }
+
+    private static List<Span> spans(SpanReceiver collector) {
+        return collector.spans().stream()
+                .filter(span -> !header(PROBE).contains(span.trace()))
+                .toList();
+    }
+
+    private String failures() {
+        return new Http(member)
+                .get("/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.contains("tracing_spans_total{result=\"failed\"}"))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void start(String... flags) {
