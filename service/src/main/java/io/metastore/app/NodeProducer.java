@@ -149,6 +149,7 @@ final class NodeProducer {
         return switch (config.member().storage()) {
             case MEMORY -> {
                 Engine engine = new MemoryEngine();
+                HeapMarking.whenDoubled();
                 yield new StateStorage(
                         engine, SnapshotFileFormat.writer(engine), true, MemberFiles.SNAPSHOTS);
             }
@@ -158,7 +159,7 @@ final class NodeProducer {
                                 config.member().stateDirectory(),
                                 config.values().whole("rocksdb-memory-bytes"),
                                 MemberFiles.METADATA);
-                RegularMarking.start(RegularMarking.PERIOD);
+                HeapMarking.regularly(HeapMarking.PERIOD);
                 yield new StateStorage(engine, engine.snapshots(), false, MemberFiles.SNAPSHOTS);
             }
         };

@@ -3,17 +3,19 @@ package io.metastore.app;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-final class RegularMarkingTest {
+final class HeapMarkingTest {
     /** Allocates next to nothing, and ends after two collections. */
     static final class Member {
         public static void main(String[] arguments) throws InterruptedException {
-            RegularMarking.start(Duration.ofMillis(10));
+            HeapMarking.regularly(Duration.ofMillis(10));
             for (int collections = 0; collections < 2; collections++) {
                 var garbage = new WeakReference<>(new Object());
                 for (int waits = 0; !garbage.refersTo(null) && waits < 3_000; waits++) {
@@ -32,7 +34,7 @@ final class RegularMarkingTest {
                                 "@src/main/jvm/jvm.options",
                                 "-Xlog:gc",
                                 "-cp",
-                                "target/classes" + File.pathSeparator + "target/test-classes",
+                                System.getProperty("java.class.path"),
                                 Member.class.getName())
                         .redirectErrorStream(true)
                         .start();
@@ -43,5 +45,23 @@ final class RegularMarkingTest {
                 .as(log)
                 .hasSizeGreaterThan(1);
         assertThat(log).doesNotContain("Pause Full");
+    }
+
+    @Test
+    void heap_with_data_is_marked_when_it_has_twice_what_the_last_marking_has_left() {
+        var mebibytes = new AtomicLong();
+        var due = HeapMarking.doubled(() -> mebibytes.get() << 20);
+
+        List<Long> marked =
+                LongStream.of(10, 70, 74, 140, 150, 100, 190, 200, 399, 400, 120, 239, 240)
+                        .filter(
+                                used -> {
+                                    mebibytes.set(used);
+                                    return due.getAsBoolean();
+                                })
+                        .boxed()
+                        .toList();
+
+        assertThat(marked).containsExactly(74L, 150L, 200L, 400L, 240L);
     }
 }
