@@ -12,7 +12,9 @@ case ${1:-} in
     '') echo "$version" ;;
     --check)
         for file in $copies; do
-            grep -qF "$version" "$file" || { echo "$file names another version than pom.xml" >&2 && exit 1; }
+            found=$(grep -oE '(metastore-|metastore-[a-z]+:|[vV]ersion: |value: |<version>)[0-9]+\.[0-9]+\.[0-9]+' "$file" |
+                grep -oE '[0-9.]+$' | sort -u)
+            [ "$found" = "${version%%-*}" ] || { echo "$file names another version than pom.xml" >&2 && exit 1; }
         done
         ;;
     [0-9]*)

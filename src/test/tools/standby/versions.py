@@ -43,6 +43,13 @@ def fall_behind(both: Sites) -> None:
     both.follow()
 
 
+def delete_much(both: Sites) -> None:
+    """One revision that is larger than any request, and whose response etcd cuts into fragments."""
+    for number in range(60):
+        both.source.etcdctl("put", f"/many/{number}/{'k' * 100_000}", "x", "--user", ROOT)
+    expect("deleted keys", both.source.etcdctl("del", "/many/", "--prefix", "--user", ROOT).strip(), "60")
+
+
 def contents(both: Sites, cluster: Cluster) -> dict[str, object]:
     def ask(*words: object) -> dict:
         return {name: value for name, value in both.ask(cluster, *words).items() if name != "header"}
@@ -88,7 +95,9 @@ def move(setup: Setup, report: Report, server: Path) -> None:
         change(both, "before")
         with both.following():
             change(both, "during")
+            delete_much(both)
             fall_behind(both)
+            delete_much(both)
             wanted = contents(both, source)
             both.switch()
             for name, found in contents(both, target).items():

@@ -62,6 +62,15 @@ final class LeaseStoreTest {
     }
 
     @Test
+    void a_lease_that_waits_for_its_expiry_but_is_not_stored_is_noticed() {
+        store.replaced(null, new Lease(7, 60, 60_000));
+
+        assertThatThrownBy(() -> write(w -> w.grant(7, 60)))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("waits for its expiry already");
+    }
+
+    @Test
     void an_id_that_is_taken_is_refused() {
         write(w -> w.grant(7, 60));
 

@@ -27,6 +27,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -140,6 +141,15 @@ final class ReloadIT {
         var debug = LogLevelRequest.newBuilder().setLogLevel("debug").setDurationMillis(600_000);
         SettingsGrpc.newBlockingStub(client.channel()).logLevel(debug.build());
 
+        Path report = directory.resolve("report.zip");
+        Tool.succeed(directory, "diagnose", report.toString(), "--endpoints", url);
+        try (var zip = FileSystems.newFileSystem(report)) {
+            assertThat(Files.readString(zip.getPath("127.0.0.1_" + port, "events.txt")))
+                    .contains("max-leases from 0 to 1", "the log level is debug for 10m");
+            assertThat(Files.readString(zip.getPath("127.0.0.1_" + port, "figures.txt")))
+                    .startsWith("{")
+                    .doesNotContain("not available", "error");
+        }
         client.kv().txn(twoPuts());
         http("PUT", "/kv/" + SECRET, SECRET);
         http("GET", "/api/v1/keys?prefix=" + SECRET, "");

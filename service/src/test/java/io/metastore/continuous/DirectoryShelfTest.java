@@ -1,0 +1,35 @@
+package io.metastore.continuous;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a location in a directory says about its file system. */
+final class DirectoryShelfTest {
+    @TempDir private Path directory;
+
+    /** The kernel refuses a link to a directory with the error of FAT and of mounted buckets. */
+    private void letLinkFail() throws IOException {
+        try (var files = Files.list(directory)) {
+            Path part = files.findFirst().orElseThrow();
+            Files.delete(part);
+            Files.createDirectory(part);
+        }
+    }
+
+    @Test
+    void file_system_without_hard_links_is_named_and_keeps_nothing() {
+        var shelf = new DirectoryShelf(directory);
+
+        assertThatThrownBy(() -> shelf.write("base", 0, out -> letLinkFail()))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(directory + " has no hard links")
+                .hasMessageContaining("use a local disk, NFS or S3");
+        assertThat(directory).isEmptyDirectory();
+    }
+}
