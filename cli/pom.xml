@@ -37,10 +37,6 @@
       <artifactId>netty-codec-http</artifactId>
     </dependency>
     <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
       <!-- Latencies of metastore bench; the version is the one that the metrics bring. -->
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>

@@ -7,6 +7,7 @@ import io.metastore.backup.format.StoredLease;
 import io.metastore.bbolt.BoltBucket;
 import io.metastore.bbolt.BoltCursor;
 import io.metastore.bbolt.BoltReader;
+import io.metastore.disk.ProgressListener;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
@@ -27,9 +28,9 @@ final class BackupLoader {
     private static final byte[] NONE = {};
 
     private final Engine engine;
-    private final LoadProgress progress;
+    private final ProgressListener progress;
 
-    BackupLoader(Engine engine, LoadProgress progress) {
+    BackupLoader(Engine engine, ProgressListener progress) {
         this.engine = engine;
         this.progress = progress;
     }

@@ -5,6 +5,7 @@ import io.metastore.bbolt.BoltBucket;
 import io.metastore.bbolt.BoltCursor;
 import io.metastore.bbolt.BoltReader;
 import io.metastore.disk.BackupDigest;
+import io.metastore.disk.ProgressListener;
 import io.metastore.engine.Engine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,9 +31,9 @@ public final class BackupReader implements StateSource {
 
     private final Path file;
     private final BoltReader database;
-    private final LoadProgress progress;
+    private final ProgressListener progress;
 
-    private BackupReader(Path file, BoltReader database, LoadProgress progress) {
+    private BackupReader(Path file, BoltReader database, ProgressListener progress) {
         this.file = file;
         this.database = database;
         this.progress = progress;
@@ -45,11 +46,11 @@ public final class BackupReader implements StateSource {
      * @throws UncheckedIOException if it cannot be read
      */
     public static BackupReader open(Path file) {
-        return open(file, LoadProgress.NONE);
+        return open(file, ProgressListener.NONE);
     }
 
     /** Opens a file and reports the progress of {@link #load}. */
-    public static BackupReader open(Path file, LoadProgress progress) {
+    public static BackupReader open(Path file, ProgressListener progress) {
         return new BackupReader(file, BoltReader.open(file), progress);
     }
 
@@ -189,7 +190,7 @@ public final class BackupReader implements StateSource {
         }
     }
 
-    private void loadRows(Engine engine, RestoreOptions options, LoadProgress watcher) {
+    private void loadRows(Engine engine, RestoreOptions options, ProgressListener watcher) {
         BackupMeta meta = BackupMeta.of(database);
         if (!STORAGE_VERSIONS.contains(meta.storageVersion())) {
             throw new IllegalArgumentException(

@@ -1,9 +1,11 @@
 package io.metastore.cli;
 
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
-import io.metastore.cli.tool.OutputOptions;
-import io.metastore.cli.tool.ProgressOption;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
@@ -20,56 +22,42 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Checks the data directory of a stopped member for corruption. */
-@Command(
-        name = "check",
-        description = {
-            "Checks the data directory of a stopped member for corruption.",
-            "Verifies the checksums of all files, then checks that keys,"
-                    + " history, leases and members are consistent. Changes nothing.%n"
-        },
-        footer = {
-            "",
-            "The exit code is 0 if the directory is intact, and 1 if it is corrupt.",
-            "To recover, remove the member from its cluster, empty its data"
-                    + " directory and add it again;",
-            "or restore a backup (metastore snapshot restore --help)."
-        })
-final class CheckCommand implements Callable<Integer> {
+final class CheckCommand {
     private final ToolContext context;
+    private final Form form;
+    private final Path directory;
+    private final Path temporary;
 
-    @Mixin private OutputOptions output = new OutputOptions();
-
-    @Mixin private ProgressOption progress = new ProgressOption();
-
-    @Parameters(
-            paramLabel = "DATA_DIR",
-            description =
-                    "The server's --data-dir. A --wal-dir is found from there, or can be checked alone.")
-    private Path directory = Path.of("");
-
-    @Option(
-            names = "--temp-dir",
-            paramLabel = "<dir>",
-            defaultValue = "${sys:java.io.tmpdir}",
-            description =
-                    "Directory for temporary files. Checking a member with --storage"
-                            + " memory needs about as much space there as its state"
-                            + " (${DEFAULT-VALUE}).")
-    private Path temporary = Path.of("");
-
-    CheckCommand(ToolContext context) {
-        this.context = context;
+    private CheckCommand(Invocation call) {
+        context = call.context();
+        form = Form.of(call.arguments());
+        directory = Path.of(call.arguments().word(0));
+        temporary = Path.of(call.arguments().text("temp-dir"));
     }
 
-    @Override
-    public Integer call() {
+    static Command command() {
+        return Command.of(
+                        "check",
+                        "<data-dir>",
+                        "Checks the data directory of a stopped member for corruption.",
+                        call -> new CheckCommand(call).run())
+                .explained(
+"""
+Verifies the checksums of all files, then checks that keys, history, leases and members are consistent. Changes nothing. A --wal-dir is found from the data directory, or can be checked alone.
+The exit code is 0 if the directory is intact, and 1 if it is corrupt. To recover, remove the member from its cluster, empty its data directory and add it again; or restore a backup (metastore snapshot restore --help).
+For a running cluster, there are check consistency, check perf and check datascale.""")
+                .with(
+                        Flag.text(
+                                "temp-dir",
+                                System.getProperty("java.io.tmpdir"),
+                                "Directory for temporary files. Checking a member with --storage memory needs about as much space there as its state."),
+                        ToolContext.PROGRESS,
+                        Form.FLAG);
+    }
+
+    private int run() {
         if (!Files.isDirectory(directory)) {
             throw new ToolFailure("there is no directory " + directory);
         }
@@ -85,7 +73,7 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private CheckReport check() {
-        try (var shown = progress.begin(context, "rows")) {
+        try (var shown = context.progress("rows")) {
             UnpackedLibrary.loadRocksDb();
             return new DataDirectoryCheck(directory, temporary, shown::at).run();
         } catch (DataDirectoryException | NativeLibraryException e) {
@@ -96,7 +84,7 @@ final class CheckCommand implements Callable<Integer> {
     }
 
     private void print(CheckReport report) {
-        switch (output.form()) {
+        switch (form) {
             case json -> context.console().print(JsonText.line(json(report)));
             case table -> context.console().print(table(report));
             case simple -> context.console().print(lines(report));

@@ -1,5 +1,6 @@
 package io.metastore.cli;
 
+import io.metastore.cli.ToolTable.Start;
 import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.etcdctl.LeadingFlags;
 import java.util.ArrayList;
@@ -14,16 +15,8 @@ public final class Dispatch {
     private static final Set<String> VERSION = Set.of("--version", "-version", "-V");
     private static final Set<String> HELP = Set.of("--help", "-help", "-h");
 
-    /** Commands that etcdctl has too, but with less than they do here. */
-    private static final Set<String> OF_THIS_PROGRAM =
-            Set.of("version", "endpoint", "member", "snapshot");
-
     private static final Set<String> CHECKS_OF_CLUSTERS =
             Set.of("perf", "datascale", "consistency");
-
-    /** Commands that open data directories or S3, or that measure. */
-    private static final Set<String> WITH_ALL_LIBRARIES =
-            Set.of("snapshot", "backup", "standby", "check", "bench");
 
     /** Flags of commands that replay a continuous backup. */
     private static final Set<String> REPLAYING = Set.of("--backup", "--to-time", "--to-revision");
@@ -38,9 +31,20 @@ public final class Dispatch {
         return variable("switches", LeadingFlags.spellings(false))
                 + variable("valued", LeadingFlags.spellings(true))
                 + variable("questions", Stream.concat(HELP.stream(), VERSION.stream()).toList())
-                + variable("whole", WITH_ALL_LIBRARIES)
+                + variable("whole", ToolTable.names(tool -> tool.start() != Start.SHORT))
                 + variable("replaying", REPLAYING)
-                + variable("measuring", Set.of("bench"));
+                + variable("hashing", ToolTable.names(tool -> tool.start() == Start.HASHING))
+                + variable("copying", ToolTable.names(tool -> tool.start() == Start.COPYING))
+                + variable("measuring", ToolTable.names(tool -> tool.start() == Start.MEASURING))
+                + variable("agents", agents());
+    }
+
+    /** Each is a group and one of its commands, with a colon between them. */
+    private static List<String> agents() {
+        return ToolTable.ALL.entrySet().stream()
+                .filter(tool -> !tool.getValue().agent().isEmpty())
+                .map(tool -> tool.getKey() + ":" + tool.getValue().agent())
+                .toList();
     }
 
     private static String variable(String name, Collection<String> words) {
@@ -56,7 +60,7 @@ public final class Dispatch {
     /** Whether the command is one of etcdctl's, with or without {@code help} before it. */
     static boolean isOfEtcdctl(List<String> arguments) {
         int name = !arguments.isEmpty() && arguments.get(0).equals("help") ? 1 : 0;
-        if (arguments.size() <= name) {
+        if (arguments.size() <= name || isServer(arguments)) {
             return false;
         }
         // With anything else, it checks a data directory.
@@ -68,7 +72,7 @@ public final class Dispatch {
         }
         return command.equals("check")
                 ? checksCluster
-                : !OF_THIS_PROGRAM.contains(command) && Etcdctl.hasCommand(command);
+                : Etcdctl.hasCommand(command) && !ToolTable.ALL.containsKey(command);
     }
 
     static boolean replays(List<String> arguments) {

@@ -4,12 +4,13 @@ import io.metastore.app.config.Setting;
 import io.metastore.app.config.SettingStatus;
 import io.metastore.app.config.SettingsTable;
 import io.metastore.app.config.Topic;
+import io.metastore.cli.command.HelpText;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The text of {@code metastore server --help}, generated from the settings table. */
 final class ServerHelp {
-    private static final int WIDTH = 96;
+
     private static final String INDENT = "      ";
 
     private static final String HEAD =
@@ -76,7 +77,7 @@ final class ServerHelp {
             text.append("  --").append(setting.name());
             text.append(setting.defaultText().isEmpty() ? "" : " '" + setting.defaultText() + "'");
             text.append(setting.isReloadable() ? " (reloadable)\n" : "\n");
-            wrapped(List.of(setting.meaning().split(" ", -1)), text);
+            text.append(HelpText.wrapped(INDENT, setting.meaning()));
         }
     }
 
@@ -88,18 +89,6 @@ final class ServerHelp {
             }
         }
         text.append("\n").append(title).append(":\n");
-        wrapped(names, text);
-    }
-
-    private static void wrapped(List<String> words, StringBuilder text) {
-        var line = new StringBuilder(INDENT);
-        for (String word : words) {
-            if (line.length() + word.length() > WIDTH) {
-                text.append(line.toString().stripTrailing()).append("\n");
-                line = new StringBuilder(INDENT);
-            }
-            line.append(word).append(" ");
-        }
-        text.append(line.toString().stripTrailing()).append("\n");
+        text.append(HelpText.wrapped(INDENT, String.join(" ", names)));
     }
 }

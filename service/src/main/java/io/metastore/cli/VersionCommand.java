@@ -1,30 +1,32 @@
 package io.metastore.cli;
 
-import io.metastore.cli.tool.Console;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.level.Level;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Prints the versions of MetaStore and of the corresponding etcd release. */
-@Command(name = "version", description = "Prints the versions of MetaStore and of its API.%n")
-final class VersionCommand implements Callable<Integer> {
-    private final Console console;
+final class VersionCommand {
+    private VersionCommand() {}
 
-    @Option(
-            names = "--require-level",
-            paramLabel = "LEVEL",
-            description = "Fail if this program cannot run in a cluster of this level.")
-    private int requiredLevel;
-
-    VersionCommand(Console console) {
-        this.console = console;
+    static Command command() {
+        return Command.of(
+                        "version",
+                        "",
+                        "Prints the versions of MetaStore and of its API.",
+                        VersionCommand::run)
+                .with(
+                        Flag.integer(
+                                "require-level",
+                                0,
+                                "Fail if this program cannot run in a cluster of this level."));
     }
 
-    @Override
-    public Integer call() {
+    private static int run(Invocation call) {
+        long requiredLevel = call.arguments().number("require-level");
+
         if (requiredLevel > Level.HIGHEST.number()) {
             throw new ToolFailure(
                     "this program cannot run at level %d; its highest level is %d (since release %s)"
@@ -33,7 +35,7 @@ final class VersionCommand implements Callable<Integer> {
                                     Level.HIGHEST.number(),
                                     Level.HIGHEST.release()));
         }
-        console.print(Version.text());
+        call.console().print(Version.text());
         return ExitCode.OK;
     }
 }

@@ -29,7 +29,7 @@ record ConsoleFile(String type, String tag, Buffer plain, Buffer compressed) {
         }
         return new ConsoleFile(
                 type,
-                '"' + Digests.hex(content) + '"',
+                '"' + Fingerprints.hex(content) + '"',
                 Buffer.buffer(content),
                 Buffer.buffer(compress(content)));
     }

@@ -66,7 +66,7 @@ final class ConsoleFiles {
                     all.writeBytes(name.getBytes(UTF_8));
                     all.writeBytes(content);
                 });
-        return Digests.hex(all.toByteArray());
+        return Fingerprints.hex(all.toByteArray());
     }
 
     private String fill(String template, ConsoleSettings settings) {
@@ -86,7 +86,7 @@ final class ConsoleFiles {
             throw new IllegalArgumentException("the page has no import map");
         }
         return "default-src 'none'; script-src 'self' '"
-                + Digests.forPolicy(map.group(1).getBytes(UTF_8))
+                + Fingerprints.forPolicy(map.group(1).getBytes(UTF_8))
                 + "'; style-src 'self'; img-src 'self' data:; connect-src 'self';"
                 + " base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
     }

@@ -1,7 +1,7 @@
 package io.metastore.continuous;
 
-import io.metastore.backup.LoadProgress;
 import io.metastore.disk.PrivateFiles;
+import io.metastore.disk.ProgressListener;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -55,7 +55,8 @@ public final class EncryptedSnapshot {
      *
      * @param room for that copy, created if needed; the caller deletes it
      */
-    public static Path plain(Path file, @Nullable BackupKey key, Path room, LoadProgress progress)
+    public static Path plain(
+            Path file, @Nullable BackupKey key, Path room, ProgressListener progress)
             throws IOException {
         String head = head(file);
         boolean encrypted = head.startsWith(TITLE.strip());

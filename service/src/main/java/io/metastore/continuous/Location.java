@@ -1,10 +1,10 @@
 package io.metastore.continuous;
 
 import com.google.protobuf.ByteString;
-import io.metastore.backup.LoadProgress;
 import io.metastore.continuous.LocationException.Damage;
 import io.metastore.disk.BackupDigest;
 import io.metastore.disk.PrivateFiles;
+import io.metastore.disk.ProgressListener;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
 import io.metastore.jdk.Digests;
@@ -314,14 +314,14 @@ public final class Location {
     }
 
     /** Copies a base to a file and checks it. */
-    void fetch(Base base, Path snapshot, LoadProgress progress) throws IOException {
+    void fetch(Base base, Path snapshot, ProgressListener progress) throws IOException {
         try (OutputStream out = Channels.newOutputStream(PrivateFiles.create(snapshot))) {
             copy(base, out, progress);
         }
     }
 
     /** Reads a base and checks it. */
-    void copy(Base base, OutputStream out, LoadProgress progress) throws IOException {
+    void copy(Base base, OutputStream out, ProgressListener progress) throws IOException {
         InputStream stored = shelf.open(base.getName());
         if (stored == null) {
             throw damage(base.getName(), MISSING);

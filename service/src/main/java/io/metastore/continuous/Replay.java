@@ -6,13 +6,13 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.apply.ChangeReplay;
 import io.metastore.apply.StateStores;
 import io.metastore.backup.BackupReader;
-import io.metastore.backup.LoadProgress;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.RevisionBump;
 import io.metastore.backup.StateSource;
 import io.metastore.continuous.LocationException.Damage;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.disk.PrivateFiles;
+import io.metastore.disk.ProgressListener;
 import io.metastore.disk.library.UnpackedLibrary;
 import io.metastore.engine.Engine;
 import io.metastore.engine.WriteBatch;
@@ -53,8 +53,9 @@ public final class Replay implements StateSource {
     private static final long DATED_MILLIS_MAX = 2500;
 
     /** Receives the progress, in bytes for the base and in revisions after it. */
-    public record Watchers(LoadProgress base, LoadProgress revisions) {
-        public static final Watchers NONE = new Watchers(LoadProgress.NONE, LoadProgress.NONE);
+    public record Watchers(ProgressListener base, ProgressListener revisions) {
+        public static final Watchers NONE =
+                new Watchers(ProgressListener.NONE, ProgressListener.NONE);
     }
 
     private final Location location;

@@ -3,6 +3,7 @@ package io.metastore.datadir;
 import io.metastore.command.DataOwner;
 import io.metastore.datadir.CheckReport.Part;
 import io.metastore.disk.DirectoryTree;
+import io.metastore.disk.ProgressListener;
 import io.metastore.engine.CorruptSnapshotException;
 import io.metastore.engine.Engine;
 import io.metastore.engine.EngineException;
@@ -36,7 +37,7 @@ public final class DataDirectoryCheck {
     private final Path member;
     private final Path state;
     private final Path temporary;
-    private final CheckProgress progress;
+    private final ProgressListener progress;
     private final DirectoryInspection raft;
     private final List<Part> parts = new ArrayList<>();
     private @Nullable DataOwner owner;
@@ -53,7 +54,7 @@ public final class DataDirectoryCheck {
      * @param temporary the parent for a temporary directory
      * @throws DataDirectoryException if the directory of {@code --wal-dir} has no log
      */
-    public DataDirectoryCheck(Path directory, Path temporary, CheckProgress progress) {
+    public DataDirectoryCheck(Path directory, Path temporary, ProgressListener progress) {
         Optional<Path> wal = new LogPlace(directory).elsewhere();
         wal.ifPresent(new LogPlace(directory)::check);
         this.member = wal.orElse(memberDirectory(directory));

@@ -3,6 +3,7 @@ package io.metastore.datadir;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.command.DataOwner;
+import io.metastore.disk.ProgressListener;
 import io.metastore.engine.EngineException;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
@@ -20,12 +21,12 @@ final class StateCheck implements HistoryCheck.CheckListener {
 
     private final View view;
     private final Findings findings;
-    private final CheckProgress progress;
+    private final ProgressListener progress;
     private final LeaseCheck leases;
     private long rows;
     private long attached;
 
-    StateCheck(View view, Findings findings, CheckProgress progress) {
+    StateCheck(View view, Findings findings, ProgressListener progress) {
         this.view = view;
         this.findings = findings;
         this.progress = progress;

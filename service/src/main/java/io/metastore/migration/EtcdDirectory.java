@@ -1,11 +1,11 @@
 package io.metastore.migration;
 
 import io.metastore.backup.BackupReader;
-import io.metastore.backup.LoadProgress;
 import io.metastore.backup.LogPosition;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.RevisionBump;
 import io.metastore.backup.StateSource;
+import io.metastore.disk.ProgressListener;
 import io.metastore.engine.Engine;
 import io.metastore.etcdwal.WalListener;
 import io.metastore.etcdwal.WalLog;
@@ -22,11 +22,11 @@ import java.util.List;
  */
 public final class EtcdDirectory implements StateSource {
     private final EtcdFiles files;
-    private final LoadProgress progress;
+    private final ProgressListener progress;
     private final WalLog log;
     private LogPosition position = new LogPosition(0, 0);
 
-    private EtcdDirectory(EtcdFiles files, WalLog log, LoadProgress progress) {
+    private EtcdDirectory(EtcdFiles files, WalLog log, ProgressListener progress) {
         this.files = files;
         this.log = log;
         this.progress = progress;
@@ -39,7 +39,7 @@ public final class EtcdDirectory implements StateSource {
      * @throws io.metastore.etcdwal.WalInUseException if an etcd uses it
      * @throws io.metastore.etcdwal.CorruptWalException if a file of the log is missing
      */
-    public static EtcdDirectory open(EtcdFiles files, LoadProgress progress) {
+    public static EtcdDirectory open(EtcdFiles files, ProgressListener progress) {
         if (!Files.isRegularFile(files.database())) {
             throw new MigrationException("there is no etcd database at " + files.database());
         }

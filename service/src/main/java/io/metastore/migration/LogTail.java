@@ -1,6 +1,6 @@
 package io.metastore.migration;
 
-import io.metastore.backup.LoadProgress;
+import io.metastore.disk.ProgressListener;
 import io.metastore.etcdwal.WalListener;
 import io.metastore.etcdwal.format.WalEntry;
 import io.metastore.etcdwal.format.WalSnapshot;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 final class LogTail implements WalListener {
     private final Consumer<WalEntry> committed;
-    private final LoadProgress progress;
+    private final ProgressListener progress;
     private final Deque<WalEntry> waiting = new ArrayDeque<>();
     private long next;
     private long term;
@@ -31,7 +31,7 @@ final class LogTail implements WalListener {
      * @param applied the applied index of the database
      * @param committed receives each newer entry
      */
-    LogTail(long applied, Consumer<WalEntry> committed, LoadProgress progress) {
+    LogTail(long applied, Consumer<WalEntry> committed, ProgressListener progress) {
         this.next = applied + 1;
         this.committed = committed;
         this.progress = progress;

@@ -69,13 +69,13 @@ class CommandTreeTest {
     @Test
     void the_version_has_a_help() {
         assertThat(run("version", "--help")).isZero();
-        assertThat(out.toString()).startsWith("Usage: metastore version ");
+        assertThat(out.toString()).contains("\nUsage: metastore version ");
     }
 
     @Test
     void help_before_a_command_shows_the_help_of_that_command() {
         assertThat(run("help", "snapshot", "save")).isZero();
-        assertThat(out.toString()).startsWith("Usage: metastore snapshot save ");
+        assertThat(out.toString()).contains("\nUsage: metastore snapshot save ");
     }
 
     @Test

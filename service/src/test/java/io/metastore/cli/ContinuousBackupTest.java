@@ -210,6 +210,20 @@ class ContinuousBackupTest {
                                     "60s"),
                             Interaction.NONE);
             var commands = new Etcdctl("metastore", terminal, UndoBackups::new);
+            assertThat(
+                            commands.run(
+                                    List.of(
+                                            "undo",
+                                            "k",
+                                            "--dry-run",
+                                            "--rev=8",
+                                            "--backup=" + place())))
+                    .as("%s", out)
+                    .isZero();
+            assertThat(out.toString(UTF_8))
+                    .contains(
+                            "using the backup, because the cluster has only reached revision 1",
+                            "+ k");
             List<String> lines = new ArrayList<>(Collections.nCopies(10, "put other 1"));
             lines.addAll(
                     List.of(

@@ -327,7 +327,7 @@ class SnapshotRestoreTest {
     @ValueSource(strings = {"snapshot save", "snapshot status", "snapshot restore", "check"})
     void every_command_explains_itself(String command) {
         assertThat(tool.run((command + " --help").split(" ", -1))).isZero();
-        assertThat(tool.out()).startsWith("Usage: metastore " + command);
+        assertThat(tool.out()).contains("\nUsage: metastore " + command);
         assertThat(tool.out().lines()).allMatch(line -> line.length() <= 100);
     }
 

@@ -7,10 +7,13 @@ import com.google.protobuf.ByteString;
 import io.grpc.Metadata;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.MetadataUtils;
+import io.grpc.stub.StreamObserver;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusRequest;
+import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
 import io.metastore.api.etcdserverpb.AuthUserChangePasswordRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
@@ -20,6 +23,7 @@ import io.metastore.api.etcdserverpb.WatchGrpc;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.cli.etcdctl.CannedServer;
 import io.metastore.feed.HistoryRow;
 import io.metastore.feed.ImportStep;
 import io.metastore.mvcc.row.ChangeKind;
@@ -35,6 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands of a standby, with real members. */
 @Tag("any-java")
@@ -297,6 +303,29 @@ final class StandbyTest {
         assertThat(run("follow", b, a)).isOne();
         assertThat(tool.err()).contains("Only an empty cluster", "Before you empty it");
         assertThat(run("follow", a, b)).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000, 0", "10001, 3"})
+    void status_fails_for_a_standby_that_is_merely_behind(long lagMillis, int code) {
+        var status = StandbyStatusResponse.newBuilder().setLagMillis(lagMillis).setFollowing(true);
+        status.getStateBuilder().setMode(Mode.STANDBY);
+        var admin =
+                new AdminGrpc.AdminImplBase() {
+                    @Override
+                    public void standbyStatus(
+                            StandbyStatusRequest request,
+                            StreamObserver<StandbyStatusResponse> to) {
+                        to.onNext(status.build());
+                        to.onCompleted();
+                    }
+                };
+        try (var member = new CannedServer(admin)) {
+            assertThat(tool.run("standby", "status", "--endpoints", member.endpoint()))
+                    .as(tool.err())
+                    .isEqualTo(code);
+            assertThat(tool.out()).contains("10.0 s and 0 revisions");
+        }
     }
 
     @Test

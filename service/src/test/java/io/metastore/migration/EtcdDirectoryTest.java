@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.backup.BackupReader;
-import io.metastore.backup.LoadProgress;
 import io.metastore.backup.RestoreOptions;
+import io.metastore.disk.ProgressListener;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
@@ -39,7 +39,8 @@ class EtcdDirectoryTest {
 
     private Engine loaded(Path directory) {
         Engine engine = new MemoryEngine();
-        try (var etcd = EtcdDirectory.open(EtcdFiles.find(directory, null), LoadProgress.NONE)) {
+        try (var etcd =
+                EtcdDirectory.open(EtcdFiles.find(directory, null), ProgressListener.NONE)) {
             etcd.load(engine, RestoreOptions.DEFAULT);
         }
         return engine;
@@ -98,7 +99,8 @@ class EtcdDirectoryTest {
         Path directory = Fixture.directory(KILLED, root);
         long revision = new MvccStore(loaded(directory)).revision();
         Engine engine = new MemoryEngine();
-        try (var etcd = EtcdDirectory.open(EtcdFiles.find(directory, null), LoadProgress.NONE)) {
+        try (var etcd =
+                EtcdDirectory.open(EtcdFiles.find(directory, null), ProgressListener.NONE)) {
             etcd.load(engine, new RestoreOptions(false, 1000));
         }
         assertThat(new MvccStore(engine).revision()).isEqualTo(revision + 1000);

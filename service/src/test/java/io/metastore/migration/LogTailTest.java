@@ -3,7 +3,7 @@ package io.metastore.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.metastore.backup.LoadProgress;
+import io.metastore.disk.ProgressListener;
 import io.metastore.etcdwal.format.WalEntry;
 import io.metastore.etcdwal.format.WalSnapshot;
 import io.metastore.etcdwal.format.WalState;
@@ -17,7 +17,7 @@ class LogTailTest {
             new LogTail(
                     10,
                     entry -> told.add(entry.getIndex() + "/" + entry.getTerm()),
-                    LoadProgress.NONE);
+                    ProgressListener.NONE);
 
     private void entries(long term, long first, long last) {
         for (long index = first; index <= last; index++) {

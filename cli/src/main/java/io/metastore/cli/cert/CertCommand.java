@@ -1,31 +1,96 @@
 package io.metastore.cli.cert;
 
-import io.metastore.cli.tool.CommandGroup;
-import io.metastore.cli.tool.ToolContext;
-import io.metastore.cli.tool.Tools;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.tls.issue.CertificateAuthority;
+import io.metastore.tls.issue.CertificateProfile;
 import java.time.Clock;
-import java.util.Map;
-import picocli.CommandLine;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The commands that issue certificates. */
 public final class CertCommand {
+    private static final int DAYS = 365;
+    private static final int DAYS_OF_AUTHORITY = 3650;
+
+    /** Tools on the same machine use these. */
+    private static final List<String> LOCAL = List.of("localhost", "127.0.0.1", "::1");
+
     private CertCommand() {}
 
-    /**
-     * Creates the command with its subcommands.
-     *
-     * @param environment environment variables for default values of flags
-     */
-    public static CommandLine tree(ToolContext context, Map<String, String> environment) {
-        CommandLine tree =
-                CommandGroup.of(
-                                context,
-                                "cert",
-                                "Creates certificates for the members and clients of a cluster.")
-                        .addSubcommand(new CaCommand(context, Clock.systemUTC()))
-                        .addSubcommand(new MemberCertCommand(context, Clock.systemUTC()))
-                        .addSubcommand(new ClientCertCommand(context, Clock.systemUTC()));
-        Tools.prepare(tree, environment);
-        return tree;
+    public static Command command() {
+        return Command.group(
+                        "cert",
+                        "Creates certificates for the members and clients of a cluster.",
+                        Command.of(
+                                        "ca",
+                                        "",
+                                        "Creates a certificate authority, which issues the certificates of a cluster.",
+                                        CertCommand::authority)
+                                .explained(
+                                        "Members and clients need ca.crt. Anyone who has ca.key can issue certificates.")
+                                .with(
+                                        Flag.text(
+                                                "name",
+                                                "MetaStore CA",
+                                                "Common name of the authority."))
+                                .examples("cert ca"),
+                        Command.of(
+                                        "member",
+                                        "<name>",
+                                        "Creates the certificate of a member, for its clients and for other members.",
+                                        CertCommand::member)
+                                .explained("It is valid for localhost and for the given hosts.")
+                                .with(
+                                        Flag.of(
+                                                Flag.Kind.LIST,
+                                                "hosts",
+                                                "Host names and IP addresses in the member's URLs, separated by commas."))
+                                .examples("cert member node1 --hosts node1.example.com,10.0.0.1"),
+                        Command.of(
+                                        "client",
+                                        "<name>",
+                                        "Creates the certificate of a client.",
+                                        CertCommand::client)
+                                .explained(
+                                        "With authentication, the client acts as the user with the same name.")
+                                .examples("cert client alice"))
+                .with(CertFiles.FLAGS);
+    }
+
+    private static int authority(Invocation call) {
+        var files = new CertFiles(call.arguments());
+        var authority =
+                CertificateAuthority.create(
+                        call.arguments().text("name"),
+                        files.validity(DAYS_OF_AUTHORITY),
+                        Clock.systemUTC());
+        return created(call, files.write(CertFiles.AUTHORITY, authority.identity()));
+    }
+
+    private static int member(Invocation call) {
+        var files = new CertFiles(call.arguments());
+        String name = call.arguments().word(0);
+        List<String> hosts =
+                Stream.concat(LOCAL.stream(), call.arguments().list("hosts", host -> host).stream())
+                        .distinct()
+                        .toList();
+        var profile = new CertificateProfile(name, hosts, true, files.validity(DAYS));
+        String written = files.write(name, files.authority(Clock.systemUTC()).issue(profile));
+        return created(call, written + ", for " + String.join(", ", hosts));
+    }
+
+    private static int client(Invocation call) {
+        var files = new CertFiles(call.arguments());
+        String name = call.arguments().word(0);
+        var profile = CertificateProfile.client(name, files.validity(DAYS));
+        return created(call, files.write(name, files.authority(Clock.systemUTC()).issue(profile)));
+    }
+
+    private static int created(Invocation call, String what) {
+        call.console().print("created " + what + "\n");
+        return ExitCode.OK;
     }
 }

@@ -1,5 +1,7 @@
 package io.metastore.cli.cert;
 
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.text.Reasons;
@@ -15,8 +17,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.regex.Pattern;
-import picocli.CommandLine.Option;
 
 /** The directory with the authority and its certificates, and how to write to it. */
 final class CertFiles {
@@ -24,21 +26,24 @@ final class CertFiles {
 
     private static final Pattern FILE_NAME = Pattern.compile("[\\w@.+-]+");
 
-    @Option(
-            names = "--dir",
-            paramLabel = "<directory>",
-            defaultValue = "certs",
-            description = "Directory of the authority and its certificates (certs).")
-    private Path directory = Path.of("certs");
+    static final List<Flag> FLAGS =
+            List.of(
+                    Flag.text("dir", "certs", "Directory of the authority and its certificates."),
+                    Flag.integer(
+                            "days",
+                            0,
+                            "Validity in days (default: 3650 for an authority, otherwise 365)."),
+                    Flag.bool("replace", "Replace existing files."));
 
-    @Option(
-            names = "--days",
-            paramLabel = "<days>",
-            description = "Validity in days (3650 for an authority, otherwise 365).")
-    private int days;
+    private final Path directory;
+    private final long days;
+    private final boolean replace;
 
-    @Option(names = "--replace", description = "Replace existing files.")
-    private boolean replace;
+    CertFiles(Arguments arguments) {
+        directory = Path.of(arguments.text("dir"));
+        days = arguments.number("days", Long.MIN_VALUE, Integer.MAX_VALUE);
+        replace = arguments.isOn("replace");
+    }
 
     /** How long a new certificate is valid. */
     Duration validity(int defaultDays) {

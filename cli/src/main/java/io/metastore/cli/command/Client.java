@@ -57,7 +57,7 @@ public final class Client implements AutoCloseable {
 
     static ConnectionOptions options(Arguments arguments) {
         try {
-            var options = ConnectionOptions.of(arguments::text);
+            var options = ConnectionOptions.ofEtcdctl(arguments);
             if (options.hasNoEndpoints()) {
                 throw new CommandFailure(
                         ExitCodes.BAD_CONNECTION, "etcdclient: no available endpoints");

@@ -2,12 +2,15 @@ package io.metastore.cli.command;
 
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.Output;
+import io.metastore.cli.tool.connection.ConnectionFlags;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * A command, or a group of commands.
+ * A command, or a group of commands. Those of etcdctl follow its rules for errors and exit codes;
+ * the others are tools.
  *
  * @param flags the flags of this command only
  * @param action what it does; nothing for a group
@@ -15,15 +18,23 @@ import java.util.List;
  */
 public record Command(
         String name, Usage usage, List<Flag> flags, Action action, List<Command> subcommands) {
+    public static final Flag HELP = Flag.bool("help", "Show the help.").or('h');
+
     /**
      * What the help shows.
      *
-     * @param arguments the words after the name, such as {@code <key> [range_end]}
+     * @param arguments the words after the name, such as {@code <key> [range_end]}. A tool gets at
+     *     least those in angle brackets, and at most all
      * @param summary one sentence
      * @param details lines that only the help of this command has; may be empty
-     * @param examples complete command lines without the name of the program; may be empty
+     * @param examples command lines without the name of the program. Comments begin with #, and
+     *     further lines of a command with a space
      */
-    public record Usage(String arguments, String summary, String details, List<String> examples) {}
+    public record Usage(String arguments, String summary, String details, List<String> examples) {
+        public List<String> words() {
+            return arguments.isEmpty() ? List.of() : List.of(arguments.split(" ", -1));
+        }
+    }
 
     /** What a command does. */
     @FunctionalInterface
@@ -55,8 +66,26 @@ public record Command(
                 Arrays.asList(subcommands));
     }
 
+    /** The same command with further flags. In a group, each command gets them. */
     public Command with(Flag... more) {
-        return new Command(name, usage, Arrays.asList(more), action, subcommands);
+        return with(Arrays.asList(more));
+    }
+
+    public Command with(List<Flag> more) {
+        if (isGroup()) {
+            return new Command(
+                    name,
+                    usage,
+                    flags,
+                    action,
+                    subcommands.stream().map(below -> below.with(more)).toList());
+        }
+        return new Command(
+                name,
+                usage,
+                Stream.concat(flags.stream(), more.stream()).toList(),
+                action,
+                subcommands);
     }
 
     /** The same command with examples for its help. */
@@ -77,9 +106,9 @@ public record Command(
         return !subcommands.isEmpty();
     }
 
-    /** The flags that every command has. */
+    /** The flags that every command of etcdctl has. */
     public static List<Flag> globalFlags() {
-        List<Flag> all = new ArrayList<>(ConnectionFlags.ALL);
+        List<Flag> all = new ArrayList<>(ConnectionFlags.OF_ETCDCTL);
         all.addAll(Output.FLAGS);
         return all;
     }

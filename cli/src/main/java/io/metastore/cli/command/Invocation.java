@@ -9,13 +9,18 @@ import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.output.Answer;
 import io.metastore.cli.output.Output;
+import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.Endpoint;
+import io.metastore.cli.tool.ToolContext;
 import io.metastore.client.grpc.Failover;
 import io.metastore.jdk.Threads;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +35,8 @@ public final class Invocation implements AutoCloseable {
     private final String program;
     private final Arguments arguments;
     private final Terminal terminal;
-    private final Output output;
+    private final @Nullable Output output;
+    private @Nullable ToolContext context;
     private @Nullable Credentials credentials;
     private @Nullable Client client;
     private boolean reconnects;
@@ -43,6 +49,33 @@ public final class Invocation implements AutoCloseable {
         this.arguments = arguments;
         this.terminal = terminal;
         this.output = new Output(arguments, terminal);
+    }
+
+    /** One call of a tool. */
+    Invocation(Arguments arguments, Terminal terminal, ToolContext context) {
+        this.program = "metastore";
+        this.arguments = arguments;
+        this.terminal = terminal;
+        this.output = null;
+        this.context = context;
+    }
+
+    /** Whether the command has the flags, the wording and the exit codes of a tool. */
+    public boolean isTool() {
+        return output == null;
+    }
+
+    /** For a command of etcdctl, everything in it goes to the error stream. */
+    public ToolContext context() {
+        if (context == null) {
+            var err = new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8);
+            context = ToolContext.of(new Console(err, err));
+        }
+        return context;
+    }
+
+    public Console console() {
+        return context().console();
     }
 
     /** Whether the command must behave like etcdctl even where something else would be better. */
@@ -59,11 +92,11 @@ public final class Invocation implements AutoCloseable {
     }
 
     public Output output() {
-        return output;
+        return Objects.requireNonNull(output, "a tool prints to its console");
     }
 
     public void print(Answer answer) {
-        output.print(answer);
+        output().print(answer);
     }
 
     /** The connection to the cluster. */

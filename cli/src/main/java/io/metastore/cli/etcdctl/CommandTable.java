@@ -38,101 +38,76 @@ import io.metastore.cli.etcdctl.transfer.FileCommands;
 import io.metastore.cli.etcdctl.transfer.MirrorCommand;
 import io.metastore.cli.etcdctl.undo.RevisionCommands;
 import io.metastore.cli.flags.ExitCodes;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /** All commands. Only those that are needed are created, because that takes time. */
 final class CommandTable {
     /** The commands of etcdctl, followed by those that only MetaStore has. */
-    static final List<String> NAMES =
-            List.of(
-                    "get",
-                    "put",
-                    "del",
-                    "txn",
-                    "watch",
-                    "compaction",
-                    "lease",
-                    "lock",
-                    "elect",
-                    "auth",
-                    "user",
-                    "role",
-                    "endpoint",
-                    "member",
-                    "alarm",
-                    "defrag",
-                    "move-leader",
-                    "snapshot",
-                    "downgrade",
-                    "check",
-                    "make-mirror",
-                    "version",
-                    "ls",
-                    "tree",
-                    "du",
-                    "find",
-                    "history",
-                    "diff",
-                    "restore-keys",
-                    "edit",
-                    "export",
-                    "import",
-                    "context",
-                    TopCommand.NAME,
-                    "settings",
-                    "log-level",
-                    UpgradeCommands.NAME);
+    private static final Map<String, Supplier<Command>> ALL = new LinkedHashMap<>();
+
+    static {
+        // Unlike a reference to a method, a lambda does not load its class yet.
+        ALL.put("get", () -> GetCommand.command());
+        ALL.put("put", () -> PutCommand.command());
+        ALL.put("del", () -> DelCommand.command());
+        ALL.put("txn", () -> TxnCommand.command());
+        ALL.put("watch", () -> WatchCommand.command());
+        ALL.put("compaction", () -> CompactionCommand.command());
+        ALL.put("lease", () -> LeaseCommands.command());
+        ALL.put("lock", () -> LockCommand.command());
+        ALL.put("elect", () -> ElectCommand.command());
+        ALL.put("auth", () -> AuthCommands.command());
+        ALL.put("user", () -> UserCommands.command());
+        ALL.put("role", () -> RoleCommands.command());
+        ALL.put("endpoint", () -> EndpointCommands.command());
+        ALL.put("member", () -> MemberCommands.command());
+        ALL.put("alarm", () -> AlarmCommands.command());
+        ALL.put("defrag", () -> DefragCommand.command());
+        ALL.put("move-leader", () -> MoveLeaderCommand.command());
+        ALL.put("snapshot", () -> SnapshotCommand.command());
+        ALL.put("downgrade", () -> DowngradeCommands.command());
+        ALL.put(
+                "check",
+                () ->
+                        Command.group(
+                                "check",
+                                "Checks the consistency, speed and memory of a cluster.",
+                                CheckConsistencyCommand.command(),
+                                CheckPerfCommand.command(),
+                                CheckDatascaleCommand.command()));
+        ALL.put("make-mirror", () -> MirrorCommand.command());
+        ALL.put(
+                "version",
+                () -> Command.of("version", "", "Prints the version.", CommandTable::version));
+        ALL.put("ls", () -> FolderCommands.ls());
+        ALL.put("tree", () -> FolderCommands.tree());
+        ALL.put("du", () -> SizeCommand.command());
+        ALL.put("find", () -> FindCommand.command());
+        ALL.put("history", () -> HistoryCommand.command());
+        ALL.put("diff", () -> RevisionCommands.diff());
+        ALL.put("restore-keys", () -> RevisionCommands.restoreKeys());
+        ALL.put("edit", () -> EditCommand.command());
+        ALL.put("export", () -> FileCommands.exportKeys());
+        ALL.put("import", () -> FileCommands.importKeys());
+        ALL.put("context", () -> ContextCommands.command());
+        ALL.put(TopCommand.NAME, () -> TopCommand.command());
+        ALL.put("settings", () -> SettingsCommands.settings());
+        ALL.put("log-level", () -> SettingsCommands.logLevel());
+        ALL.put(UpgradeCommands.NAME, () -> UpgradeCommands.command());
+    }
 
     private CommandTable() {}
 
+    static Set<String> names() {
+        return ALL.keySet();
+    }
+
     static Command create(String name) {
-        return switch (name) {
-            case "get" -> GetCommand.command();
-            case "put" -> PutCommand.command();
-            case "del" -> DelCommand.command();
-            case "txn" -> TxnCommand.command();
-            case "watch" -> WatchCommand.command();
-            case "compaction" -> CompactionCommand.command();
-            case "lease" -> LeaseCommands.command();
-            case "lock" -> LockCommand.command();
-            case "elect" -> ElectCommand.command();
-            case "auth" -> AuthCommands.command();
-            case "user" -> UserCommands.command();
-            case "role" -> RoleCommands.command();
-            case "endpoint" -> EndpointCommands.command();
-            case "member" -> MemberCommands.command();
-            case "alarm" -> AlarmCommands.command();
-            case "defrag" -> DefragCommand.command();
-            case "move-leader" -> MoveLeaderCommand.command();
-            case "snapshot" -> SnapshotCommand.command();
-            case "downgrade" -> DowngradeCommands.command();
-            case "check" ->
-                    Command.group(
-                            "check",
-                            "Checks the consistency, speed and memory of a cluster.",
-                            CheckConsistencyCommand.command(),
-                            CheckPerfCommand.command(),
-                            CheckDatascaleCommand.command());
-            case "make-mirror" -> MirrorCommand.command();
-            case "version" ->
-                    Command.of("version", "", "Prints the version.", CommandTable::version);
-            case "ls" -> FolderCommands.ls();
-            case "tree" -> FolderCommands.tree();
-            case "du" -> SizeCommand.command();
-            case "find" -> FindCommand.command();
-            case "history" -> HistoryCommand.command();
-            case "diff" -> RevisionCommands.diff();
-            case "restore-keys" -> RevisionCommands.restoreKeys();
-            case "edit" -> EditCommand.command();
-            case "export" -> FileCommands.exportKeys();
-            case "import" -> FileCommands.importKeys();
-            case "settings" -> SettingsCommands.settings();
-            case "log-level" -> SettingsCommands.logLevel();
-            case "context" -> ContextCommands.command();
-            case TopCommand.NAME -> TopCommand.command();
-            case UpgradeCommands.NAME -> UpgradeCommands.command();
-            default -> throw new IllegalArgumentException(name);
-        };
+        return Objects.requireNonNull(ALL.get(name), name).get();
     }
 
     private static int version(Invocation call) {

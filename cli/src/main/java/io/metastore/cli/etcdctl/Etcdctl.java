@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Discovery;
 import io.metastore.cli.command.EtcdctlTls;
+import io.metastore.cli.command.HelpText;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.Remedy;
 import io.metastore.cli.command.RpcErrors;
@@ -31,8 +32,6 @@ public final class Etcdctl {
     /** Commands that need something of this program. */
     private static final List<String> OF_PROGRAM =
             List.of(UndoCommand.NAME, "batch", "shell", "console", "diagnose", "completion");
-
-    private static final Flag HELP = Flag.bool("help", "Show the help.").or('h');
 
     private final String program;
     private final Terminal terminal;
@@ -81,7 +80,7 @@ public final class Etcdctl {
 
     /** The names of all commands. */
     public static List<String> names() {
-        return Stream.concat(CommandTable.NAMES.stream(), OF_PROGRAM.stream()).toList();
+        return Stream.concat(CommandTable.names().stream(), OF_PROGRAM.stream()).toList();
     }
 
     private List<Command> commands() {
@@ -151,13 +150,13 @@ public final class Etcdctl {
     private int run(String path, Command command, List<String> rest) {
         List<Flag> flags = new ArrayList<>(Command.globalFlags());
         flags.addAll(command.flags());
-        flags.add(HELP);
+        flags.add(Command.HELP);
         Arguments given = parse(path, rest, flags);
-        if (given.isOn(HELP.name())) {
+        if (given.isOn(Command.HELP.name())) {
             terminal.print(help.of(path, command));
             return ExitCodes.OK;
         }
-        given.readVariables(Command.globalFlags(), terminal.environment());
+        given.readVariables(flags, terminal.environment());
         Arguments arguments =
                 Discovery.resolved(
                         program.equals(Invocation.ETCDCTL) ? EtcdctlTls.of(given) : given);
@@ -227,7 +226,9 @@ public final class Etcdctl {
         }
         String shell = words.get(0);
         List<String> others =
-                call.isEtcdctl() ? List.of() : List.of("server", "backup", "cert", "bench");
+                call.isEtcdctl()
+                        ? List.of()
+                        : List.of("server", "backup", "standby", "cert", "bench");
         Completion completion = new Completion(program, others);
         terminal.print(
                 switch (shell) {

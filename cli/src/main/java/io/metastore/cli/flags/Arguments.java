@@ -2,6 +2,7 @@ package io.metastore.cli.flags;
 
 import com.google.protobuf.ByteString;
 import io.metastore.text.GoDuration;
+import io.metastore.text.NearestName;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,16 +12,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The arguments of a command: its flags and the words between them. Flags and words can be mixed,
  * and {@code --} ends the flags, as in Go's package pflag.
  */
 public final class Arguments {
-    /** Variables such as {@code ETCDCTL_ENDPOINTS} set the flags of all commands. */
-    private static final String VARIABLE_PREFIX = "ETCDCTL_";
-
     private final Map<String, Flag> flags = new HashMap<>();
 
     /** Values from environment variables. */
@@ -30,17 +31,28 @@ public final class Arguments {
     private final List<String> words = new ArrayList<>();
     private int separator = -1;
 
-    private Arguments(Collection<Flag> known) {
+    private final boolean tool;
+
+    private Arguments(Collection<Flag> known, boolean tool) {
+        this.tool = tool;
         known.forEach(flag -> flags.put(flag.name(), flag));
     }
 
     /**
-     * Reads the arguments.
+     * Reads the arguments of a command of etcdctl.
      *
      * @throws CommandFailure for an unknown flag or a value of the wrong type
      */
     public static Arguments parse(List<String> written, Collection<Flag> known) {
-        Arguments arguments = new Arguments(known);
+        return parse(written, new Arguments(known, false));
+    }
+
+    /** The same for a tool, whose errors are in plain words. */
+    public static Arguments parseForTool(List<String> written, Collection<Flag> known) {
+        return parse(written, new Arguments(known, true));
+    }
+
+    private static Arguments parse(List<String> written, Arguments arguments) {
         Deque<String> rest = new ArrayDeque<>(written);
         while (!rest.isEmpty()) {
             String argument = rest.removeFirst();
@@ -64,22 +76,51 @@ public final class Arguments {
         String name = equals < 0 ? text : text.substring(0, equals);
         Flag flag = flags.get(name);
         if (flag == null) {
-            throw new CommandFailure(ExitCodes.ERROR, "unknown flag: --" + name);
-        }
-        if (equals >= 0) {
+            Flag negated =
+                    text.startsWith("no-") ? flags.get(text.substring("no-".length())) : null;
+            if (negated == null || !negated.isNegatable()) {
+                throw unknown(name);
+            }
+            set(negated, "false");
+        } else if (equals >= 0) {
             set(flag, text.substring(equals + 1));
         } else if (flag.kind() == Flag.Kind.BOOL) {
-            set(flag, "true");
+            // A flag that is on by default is only given to turn it off.
+            boolean valued =
+                    tool
+                            && flag.defaultValue().equals("true")
+                            && !rest.isEmpty()
+                            && GoBoolean.isValid(rest.getFirst().toLowerCase(Locale.ROOT));
+            set(flag, valued ? rest.removeFirst() : "true");
         } else if (flag.equals(Flag.PREFIX)
                 && !words.isEmpty()
                 && (rest.isEmpty() || rest.getFirst().startsWith("-"))) {
             // As with get, it says that the argument is a prefix.
             return;
-        } else if (rest.isEmpty()) {
+        } else if (rest.isEmpty() || (tool && isFlag(rest.getFirst()))) {
             throw new CommandFailure(ExitCodes.ERROR, "flag needs an argument: --" + name);
         } else {
             set(flag, rest.removeFirst());
         }
+    }
+
+    private boolean isFlag(String word) {
+        return flags.values().stream()
+                .anyMatch(
+                        flag ->
+                                word.split("=", -1)[0].equals("--" + flag.name())
+                                        || word.equals("-" + flag.letter()));
+    }
+
+    private CommandFailure unknown(String name) {
+        if (!tool) {
+            return new CommandFailure(ExitCodes.ERROR, "unknown flag: --" + name);
+        }
+        String meant =
+                NearestName.of(name, flags.keySet())
+                        .map("; did you mean --%s?"::formatted)
+                        .orElse("");
+        return CommandFailure.arguments("unknown flag \"--%s\"%s".formatted(name, meant));
     }
 
     /** Several short flags can follow one dash; the last one may have a value. */
@@ -118,25 +159,38 @@ public final class Arguments {
     }
 
     private void set(Flag flag, String value) {
-        flag.check(value);
-        values.computeIfAbsent(flag.name(), name -> new ArrayList<>()).add(value);
+        values.computeIfAbsent(flag.name(), name -> new ArrayList<>()).add(checked(flag, value));
+    }
+
+    private String checked(Flag flag, String written) {
+        if (!tool) {
+            flag.check(written);
+            return written;
+        }
+        String value = written;
+        if (flag.kind() == Flag.Kind.BOOL) {
+            value = written.isEmpty() ? "false" : written.toLowerCase(Locale.ROOT);
+        }
+        flag.checkForTool(value);
+        return value;
     }
 
     /** Reads the values of flags that are not given from environment variables. */
-    public void readVariables(Collection<Flag> global, Map<String, String> environment) {
-        for (Flag flag : global) {
-            String name = flag.name().toUpperCase(Locale.ROOT).replace('-', '_');
-            String value = environment.getOrDefault(VARIABLE_PREFIX + name, "");
-            if (!value.isEmpty()) {
-                flag.check(value);
-                defaults.put(flag.name(), value);
+    public void readVariables(Collection<Flag> known, Map<String, String> environment) {
+        for (Flag flag : known) {
+            for (String variable : flag.variables()) {
+                String value = environment.getOrDefault(variable, "");
+                if (!value.isEmpty() && !(tool && isGiven(flag.name()))) {
+                    defaults.put(flag.name(), checked(flag, value));
+                    break;
+                }
             }
         }
     }
 
     /** A copy with another value for a flag. */
     public Arguments with(String flag, String value) {
-        Arguments copy = new Arguments(flags.values());
+        Arguments copy = new Arguments(flags.values(), tool);
         copy.values.putAll(values);
         copy.defaults.putAll(defaults);
         copy.values.put(flag, List.of(value));
@@ -163,6 +217,66 @@ public final class Arguments {
         return given == null
                 ? defaults.getOrDefault(flag, named(flag).defaultValue())
                 : given.get(given.size() - 1);
+    }
+
+    /** Null for a flag that has neither a value nor a default. A value may be empty. */
+    public @Nullable String orNull(String flag) {
+        return isGiven(flag) || !text(flag).isEmpty() ? text(flag) : null;
+    }
+
+    /**
+     * Like {@link #orNull}, for a value of another type.
+     *
+     * @param parser throws an {@link IllegalArgumentException} with the reason
+     */
+    public <T> @Nullable T orNull(String flag, Function<String, T> parser) {
+        String text = orNull(flag);
+        return text == null ? null : parsed("--" + flag, text, parser);
+    }
+
+    /** The values of a flag of the kind LIST. */
+    public <T> List<T> list(String flag, Function<String, T> parser) {
+        String all = tool && isGiven(flag) ? String.join(",", texts(flag)) : text(flag);
+        return Stream.of(all.split(","))
+                .filter(text -> !text.isBlank())
+                .map(text -> parsed("--" + flag, text, parser))
+                .toList();
+    }
+
+    /** A word, as a value of another type. */
+    public <T> T word(int index, Function<String, T> parser) {
+        return parsed("\"" + words.get(index) + "\"", words.get(index), parser);
+    }
+
+    public String word(int index) {
+        return words.get(index);
+    }
+
+    private static <T> T parsed(String what, String text, Function<String, T> parser) {
+        try {
+            return parser.apply(text);
+        } catch (IllegalArgumentException wrong) {
+            throw CommandFailure.arguments(what + ": " + wrong.getMessage());
+        }
+    }
+
+    /** A number between two limits. */
+    public long number(String flag, long least, long most) {
+        long value = number(flag);
+        if (value < least || value > most) {
+            throw CommandFailure.arguments(
+                    "--%s must be at %s, not %d"
+                            .formatted(
+                                    flag,
+                                    value < least ? "least " + least : "most " + most,
+                                    value));
+        }
+        return value;
+    }
+
+    /** A number with a lower limit. */
+    public int atLeast(String flag, int least) {
+        return (int) number(flag, least, Integer.MAX_VALUE);
     }
 
     public boolean isOn(String flag) {

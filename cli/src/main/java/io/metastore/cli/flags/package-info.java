@@ -1,4 +1,4 @@
-/** Flags in the notation of etcdctl, and the environment of a command. Knows no commands. */
+/** Flags, their values, and the environment of a command. Knows no commands. */
 @NullMarked
 package io.metastore.cli.flags;
 

@@ -18,8 +18,9 @@ public final class Output {
                                     "write-out",
                                     "simple",
                                     "Output format: simple, fields, json, protobuf, table or raw.")
-                            .or('w'),
-                    Flag.bool("hex", "Print keys, values and IDs in hexadecimal."));
+                            .or('w')
+                            .ofEtcdctl(),
+                    Flag.bool("hex", "Print keys, values and IDs in hexadecimal.").ofEtcdctl());
 
     public static final Set<String> FORMATS =
             Set.of("simple", "fields", "json", "protobuf", "table", "raw");

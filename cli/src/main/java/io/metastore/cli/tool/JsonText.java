@@ -2,6 +2,8 @@ package io.metastore.cli.tool;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** Formats maps, lists, numbers, booleans and strings as one line of JSON. */
 public final class JsonText {
@@ -20,5 +22,10 @@ public final class JsonText {
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("no JSON form of " + value, e);
         }
+    }
+
+    /** The components of a record, so that callers can add more. */
+    public static Map<?, ?> fields(Record value) {
+        return JSON.convertValue(value, LinkedHashMap.class);
     }
 }

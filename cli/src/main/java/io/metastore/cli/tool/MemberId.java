@@ -11,7 +11,7 @@ public record MemberId(long value) {
      *
      * @throws IllegalArgumentException if it is invalid
      */
-    static MemberId parse(String text) {
+    public static MemberId parse(String text) {
         if (text.isEmpty()
                 || text.length() > DIGITS_MAX
                 || !text.chars().allMatch(HexFormat::isHexDigit)) {

@@ -1,5 +1,7 @@
 package io.metastore.cli.tool;
 
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
 import java.util.function.LongSupplier;
 
 /**
@@ -8,13 +10,43 @@ import java.util.function.LongSupplier;
  * @param console output streams
  * @param terminal whether {@code console.err()} is a terminal
  * @param nanoTime clock for rates and intervals
+ * @param showsProgress whether the user wants to see progress
  */
-public record ToolContext(Console console, boolean terminal, LongSupplier nanoTime) {
+public record ToolContext(
+        Console console, boolean terminal, LongSupplier nanoTime, boolean showsProgress) {
+    public static final Flag PROGRESS =
+            Flag.of(Flag.Kind.BOOL, "progress", "Show progress (default: only on a terminal).");
+
     /** Set by the launcher, because Java cannot detect this. */
     private static final String TERMINAL = "io.metastore.terminal.err";
 
     /** The environment of this process. */
     public static ToolContext of(Console console) {
         return new ToolContext(console, Boolean.getBoolean(TERMINAL), System::nanoTime);
+    }
+
+    public ToolContext(Console console, boolean terminal, LongSupplier nanoTime) {
+        this(console, terminal, nanoTime, terminal);
+    }
+
+    /** Obeys {@link #PROGRESS}. */
+    public ToolContext with(Arguments arguments) {
+        return arguments.isGiven(PROGRESS.name())
+                ? new ToolContext(console, terminal, nanoTime, arguments.isOn(PROGRESS.name()))
+                : this;
+    }
+
+    /**
+     * Starts to show the progress of an operation.
+     *
+     * @param unit unit of the progress; empty for bytes
+     */
+    public Progress progress(String unit) {
+        return new Progress(this, statusLine(), unit);
+    }
+
+    /** For operations without a single unit. */
+    public StatusLine statusLine() {
+        return new StatusLine(this, showsProgress);
     }
 }

@@ -33,7 +33,7 @@ final class DiscoveryTest {
     }
 
     private static Arguments resolved(String... flags) {
-        return Discovery.resolved(Arguments.parse(List.of(flags), ConnectionFlags.ALL));
+        return Discovery.resolved(Arguments.parse(List.of(flags), Command.globalFlags()));
     }
 
     /** Otherwise, make-mirror would write into the cluster that it reads. */

@@ -155,7 +155,7 @@ final class CheckConsistencyTest {
         "OLD_REVISION,1,after a client had seen",
         "OLD_VALUES,1,where the history has",
         "LOST_WRITE,1,lost write",
-        "WRONG_EVENT,1,FAIL"
+        "WRONG_EVENT,1,wrong write: nobody has sent"
     })
     void a_planted_fault_is_found(Fault fault, int code, String text) {
         var store = new Store(fault);

@@ -3,6 +3,8 @@ package io.metastore.cli.archive;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.metastore.cli.bench.BenchCommand;
+import io.metastore.cli.command.ToolRunner;
+import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
 import java.io.IOException;
@@ -66,8 +68,8 @@ final class TrainingRequests {
         List<String> watch = new ArrayList<>(List.of("watch", "--total=10", "--no-progress"));
         watch.addAll(member.plainClient());
         int failed =
-                BenchCommand.tree(ToolContext.of(console), Map.of())
-                        .execute(watch.toArray(String[]::new));
+                new ToolRunner(ToolContext.of(console), Terminal.ofProcess(Map.of()))
+                        .run(BenchCommand.command(), watch);
         if (failed != 0) {
             throw new TrainingFailure("the watch ended with " + failed);
         }

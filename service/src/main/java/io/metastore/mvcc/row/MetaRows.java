@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
-import io.metastore.mvcc.Compactor;
 import java.util.Arrays;
 
 /**
@@ -20,7 +19,7 @@ import java.util.Arrays;
  *   <li>{@code compacted}: the compact revision whose superseded versions have all been removed; -1
  *       if absent.
  *   <li>{@code compacting}: the progress of the current compaction: its target, and main and sub
- *       revision of the next row; absent if there is none. See {@link Compactor}.
+ *       revision of the next row; absent if there is none. See {@code Compactor}.
  * </ul>
  */
 public final class MetaRows {

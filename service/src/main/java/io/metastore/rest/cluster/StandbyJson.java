@@ -26,7 +26,7 @@ public record StandbyJson(
     /** How a primary that was a standby has taken over. */
     public record PromotionJson(long revision, String time, boolean forced) {}
 
-    static StandbyJson of(StandbyStatusResponse status) {
+    public static StandbyJson of(StandbyStatusResponse status) {
         StandbyState state = status.getState();
         Promotion promotion = state.getPromotion();
         return new StandbyJson(

@@ -55,7 +55,6 @@ class LoadedClassesTest {
         assertThat(Files.readAllLines(log).stream().filter(OF_JAVA.asPredicate().negate()))
                 .hasSizeLessThan(CLASSES_MAX)
                 .noneMatch(line -> line.contains(" io.quarkus.runtime.Application"))
-                .noneMatch(line -> line.contains(" picocli."))
                 .noneMatch(line -> line.contains(" com.fasterxml."))
                 .noneMatch(line -> line.contains(" org.yaml.snakeyaml.Yaml "));
     }
@@ -98,7 +97,6 @@ class LoadedClassesTest {
                 .noneMatch(line -> line.contains("jce.provider.BouncyCastleProvider "));
     }
 
-    /** The commands that use picocli. */
     @Test
     void other_commands_have_their_libraries_too(@TempDir Path directory) throws Exception {
         run(directory.resolve("classes"), "member", "list", "--help");

@@ -6,12 +6,10 @@ import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.cli.bench.run.LoadContext;
 import io.metastore.cli.bench.run.LoadLimit;
-import io.metastore.cli.bench.run.LoadOptions;
 import io.metastore.cli.bench.run.Operation;
 import io.metastore.cli.bench.run.Pacing;
 import io.metastore.cli.bench.run.Phase;
 import io.metastore.cli.tool.Progress;
-import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.Connection;
 import java.util.List;
@@ -29,17 +27,7 @@ public final class KeyPreloader {
     private final Values values;
     private final Progress progress;
 
-    /** Creates a preloader that shows its progress. */
-    public static KeyPreloader of(
-            LoadContext loadContext,
-            Keys keys,
-            Values values,
-            LoadOptions load,
-            ToolContext context) {
-        return new KeyPreloader(loadContext, keys, values, load.progress().begin(context, "keys"));
-    }
-
-    private KeyPreloader(LoadContext loadContext, Keys keys, Values values, Progress progress) {
+    public KeyPreloader(LoadContext loadContext, Keys keys, Values values, Progress progress) {
         this.loadContext = loadContext;
         this.keys = keys;
         this.values = values;

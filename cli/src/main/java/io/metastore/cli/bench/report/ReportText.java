@@ -1,7 +1,7 @@
 package io.metastore.cli.bench.report;
 
+import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
-import io.metastore.cli.tool.OutputOptions;
 import io.metastore.cli.tool.TextTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ public final class ReportText {
     private ReportText() {}
 
     /** Formats the report. */
-    public static String of(Report report, OutputOptions.Form form) {
+    public static String of(Report report, Form form) {
         return switch (form) {
             case json -> JsonText.line(ReportJson.of(report));
             case table -> head(report) + "\n" + table(report) + notes(report);

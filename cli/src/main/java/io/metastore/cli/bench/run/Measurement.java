@@ -42,7 +42,7 @@ final class Measurement {
         List<Series> series = workload.series();
         phase.begin();
         String failure;
-        try (var progress = new ProgressLine(options.progress().line(context), what)) {
+        try (var progress = new ProgressLine(context.statusLine(), what)) {
             failure = follow(phase, series, progress);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

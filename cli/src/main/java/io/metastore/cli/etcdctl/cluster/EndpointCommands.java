@@ -47,16 +47,33 @@ public final class EndpointCommands {
 
     public static Command command() {
         return Command.group(
-                "endpoint",
-                "Shows the status, health and data hash of members.",
-                EndpointHealthCommand.command(),
-                Command.of("status", "", "Shows the status of members.", EndpointCommands::status)
-                        .with(Members.CLUSTER)
-                        .examples("endpoint status --cluster -w table"),
-                Command.of("hashkv", "", "Shows the hash of members' data.", EndpointCommands::hash)
-                        .with(
-                                Members.CLUSTER,
-                                Flag.integer("rev", 0, "Hash the data up to this revision.")));
+                        "endpoint",
+                        "Shows the status, health and data hash of members.",
+                        Command.of(
+                                        "status",
+                                        "",
+                                        "Shows each member's role, Raft term and index, database size and errors.",
+                                        EndpointCommands::status)
+                                .explained(
+"""
+The version is that of etcd's interface. As metastore, the command adds MetaStore's own version and the level of the cluster; see metastore upgrade --help.
+Further columns show a snapshot that is being sent, priorities for the lead other than 1, and the modes of a standby.""")
+                                .examples("endpoint status --cluster -w table"),
+                        EndpointHealthCommand.command(),
+                        Command.of(
+                                        "hashkv",
+                                        "",
+                                        "Shows the hash of each member's history up to a revision.",
+                                        EndpointCommands::hash)
+                                .explained(
+                                        "Members with the same data return the same hash for the same revision.")
+                                .with(
+                                        Flag.integer(
+                                                "rev",
+                                                0,
+                                                "Hash the history up to this revision; 0 means each member's latest."))
+                                .examples("endpoint hashkv --cluster --rev 1000 -w table"))
+                .with(Members.CLUSTER);
     }
 
     static Map<String, @Nullable Object> json(Report<?> report, String name) {
@@ -67,6 +84,9 @@ public final class EndpointCommands {
     }
 
     private static int status(Invocation call) {
+        if (call.isTool()) {
+            return EndpointTool.status(new ToolCall(call));
+        }
         return show(
                 call,
                 "status",
@@ -77,7 +97,9 @@ public final class EndpointCommands {
     private static int hash(Invocation call) {
         var request =
                 HashKVRequest.newBuilder().setRevision(call.arguments().number("rev")).build();
-        return show(call, "hash", stub -> stub.hashKV(request), HASH);
+        return call.isTool()
+                ? EndpointTool.hashkv(new ToolCall(call), request)
+                : show(call, "hash", stub -> stub.hashKV(request), HASH);
     }
 
     private static <T> int show(

@@ -72,13 +72,17 @@ final class EndpointHealthCommand {
         return Command.of(
                         "health",
                         "",
-                        "Checks that members serve requests.",
+                        "Checks that each member is ready, serves a linearizable read and has no alarm.",
                         EndpointHealthCommand::run)
-                .with(Members.CLUSTER)
+                .explained(
+                        "The exit code is 1 if any member is unhealthy. A member of a standby is healthy however far that is behind; see metastore standby status.")
                 .examples("endpoint health --cluster");
     }
 
     private static int run(Invocation call) {
+        if (call.isTool()) {
+            return EndpointTool.health(new ToolCall(call));
+        }
         Members members = Members.chosen(call);
         List<Health> all =
                 members.endpoints().stream().map(endpoint -> check(call, endpoint)).toList();

@@ -20,10 +20,8 @@ import io.metastore.cli.etcdctl.cluster.EndpointAnswer.Layout;
 import io.metastore.cli.etcdctl.cluster.EndpointCommands.Report;
 import io.metastore.cli.etcdctl.cluster.EndpointHealthCommand.Health;
 import io.metastore.cli.output.GoJson;
-import io.metastore.cli.tool.CommandGroup;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
-import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.text.ByteSize;
 import java.util.ArrayList;
@@ -36,13 +34,9 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
-/** The flags and the help of {@code metastore endpoint}, and what it shows beyond etcdctl. */
-public final class EndpointTool {
+/** What {@code metastore endpoint} shows beyond etcdctl. */
+final class EndpointTool {
     private static final double NANOS_PER_MILLI = 1e6;
     private static final int PRIORITY_DEFAULT = 1;
 
@@ -51,13 +45,6 @@ public final class EndpointTool {
 
     private static final int UNUSED =
             StatusLayout.LAYOUT.headings().indexOf("percentage not in use");
-
-    static final class Scope {
-        @Option(
-                names = "--cluster",
-                description = "Query every member of the cluster, not only --endpoints.")
-        private boolean cluster;
-    }
 
     /**
      * @param own empty if the member does not tell it
@@ -79,31 +66,11 @@ public final class EndpointTool {
 
     private EndpointTool() {}
 
-    public static CommandLine tree(ToolContext context) {
-        String description = "Shows the status, health and data hash of individual members.";
-        CommandLine group = CommandGroup.of(context, "endpoint", description);
-        return CommandGroup.withMethods(group, EndpointTool.class, "status", "health", "hashkv");
-    }
-
-    @Command(
-            name = "status",
-            description = {
-                "Shows the status of each member: role, Raft term and"
-                        + " index, database size, and errors.",
-                "The version is that of etcd's interface. The last two columns are MetaStore's own"
-                        + " version and the level of the cluster; see metastore upgrade --help.",
-                "While a member sends or receives a snapshot, a further column shows the progress.",
-                "If a member has a --leader-priority other than 1, a column shows the priorities.",
-                "If one belongs to a standby, a column shows the modes.",
-                ""
-            },
-            footer = {"", "Example:", "  metastore endpoint status --cluster -w table"})
-    static int status(@Mixin ToolCall call, @Mixin Scope scope) {
+    static int status(ToolCall call) {
         List<String> headings = new ArrayList<>(StatusLayout.LAYOUT.headings().subList(0, ERRORS));
         headings.addAll(List.of("errors", "metastore version", "level"));
         return show(
                 call,
-                scope,
                 all -> statusLayout(headings, all),
                 (endpoint, channel) -> {
                     var status =
@@ -136,18 +103,9 @@ public final class EndpointTool {
                 EndpointTool::json);
     }
 
-    @Command(
-            name = "health",
-            description = {
-                "Checks that each member is ready, serves a linearizable read and has no alarm.",
-                "A member of a standby is healthy however far that is behind; see metastore standby status.",
-                "The exit code is 1 if any member is unhealthy.%n"
-            },
-            footer = {"", "Example:", "  metastore endpoint health --cluster"})
-    static void health(@Mixin ToolCall call, @Mixin Scope scope) {
+    static int health(ToolCall call) {
         List<Health> all = new ArrayList<>();
         call.askEach(
-                scope.cluster,
                 (endpoint, channel) -> all.add(check(call, endpoint, channel)),
                 (endpoint, reason) -> all.add(new Health(endpoint, "", reason)));
         Console console = call.context().console();
@@ -165,29 +123,12 @@ public final class EndpointTool {
         if (!all.stream().allMatch(Health::isGood)) {
             throw new ToolFailure("unhealthy cluster");
         }
+        return ExitCode.OK;
     }
 
-    @Command(
-            name = "hashkv",
-            description = {
-                "Shows the hash of each member's history up to a revision.",
-                "Members with the same data return the same hash for the same revision.%n"
-            },
-            footer = {"", "Example:", "  metastore endpoint hashkv --cluster --rev 1000 -w table"})
-    static int hashkv(
-            @Mixin ToolCall call,
-            @Mixin Scope scope,
-            @Option(
-                            names = "--rev",
-                            paramLabel = "<revision>",
-                            defaultValue = "0",
-                            description =
-                                    "Hash the history up to this revision; 0 means each member's latest (0).")
-                    long revision) {
-        var request = HashKVRequest.newBuilder().setRevision(revision).build();
+    static int hashkv(ToolCall call, HashKVRequest request) {
         return show(
                 call,
-                scope,
                 all -> EndpointCommands.HASH,
                 (endpoint, channel) ->
                         new Report<>(endpoint, maintenance(call, channel).hashKV(request)));
@@ -196,13 +137,11 @@ public final class EndpointTool {
     /** Returns the exit code, which is a failure if any member did not respond. */
     private static <T> int show(
             ToolCall call,
-            Scope scope,
             Function<List<T>, Layout<T>> layout,
             BiFunction<String, Channel, T> question) {
         List<T> reports = new ArrayList<>();
         List<String> failures = new ArrayList<>();
         call.askEach(
-                scope.cluster,
                 (endpoint, channel) -> reports.add(question.apply(endpoint, channel)),
                 (endpoint, reason) -> failures.add(reason));
         failures.forEach(call.context().console()::error);

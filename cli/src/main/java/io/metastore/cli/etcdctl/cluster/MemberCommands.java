@@ -7,52 +7,119 @@ import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
+import io.metastore.cli.output.GoJson;
+import io.metastore.cli.tool.MemberId;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Shows and changes the member list. */
 public final class MemberCommands {
+    /** The abbreviations of etcdctl, for linearizable and serializable. */
+    private enum Consistency {
+        l,
+        s
+    }
+
     private static final Flag PEER_URLS =
-            Flag.text("peer-urls", "", "Peer URLs of the member, separated by commas.");
+            Flag.of(
+                            Flag.Kind.LIST,
+                            "peer-urls",
+                            "URLs at which other members reach this member, separated by commas.")
+                    .mandatory();
 
     private MemberCommands() {}
 
     public static Command command() {
         return Command.group(
                 "member",
-                "Shows and changes the member list.",
-                Command.of("add", "<name>", "Adds a member.", MemberCommands::add)
-                        .with(PEER_URLS, Flag.bool("learner", "Add the member as a learner."))
-                        .examples("member add m4 --peer-urls http://10.0.0.4:2380 --learner"),
-                Command.of("list", "", "Lists the members.", MemberCommands::list)
+                "Lists, adds, promotes, updates and removes members of a running cluster.",
+                Command.of("list", "", "Lists the members of the cluster.", MemberCommands::list)
+                        .explained(
+                                "A member that has not started yet has no name and no client URLs.")
                         .with(
-                                Flag.text(
+                                Flag.choice(
                                         "consistency",
                                         "l",
-                                        "l for a linearizable read, s for a serializable one.")),
+                                        Consistency.class,
+                                        "l for a linearizable read, s for a serializable one."))
+                        .examples("member list -w table"),
                 Command.of(
-                        "promote",
-                        "<memberID>",
-                        "Makes a learner a voter.",
-                        MemberCommands::promote),
-                Command.of("remove", "<memberID>", "Removes a member.", MemberCommands::remove),
+                                "add",
+                                "<name>",
+                                "Adds a member, and prints the settings to start it with.",
+                                MemberCommands::add)
+                        .explained(
+                                "Set them as environment variables, exactly as printed, or pass the flags --name, --initial-cluster, --initial-advertise-peer-urls and --initial-cluster-state existing.")
+                        .with(
+                                PEER_URLS,
+                                Flag.bool(
+                                        "learner",
+                                        "Add the member as a non-voting learner; promote it later."))
+                        .examples("member add m4 --peer-urls http://10.0.0.4:2380 --learner"),
+                Command.of(
+                                "promote",
+                                "<memberID>",
+                                "Promotes a learner to a voting member.",
+                                MemberCommands::promote)
+                        .explained(
+                                "Fails until the learner has caught up with the leader; retry until it succeeds.")
+                        .examples("member promote 8e9e05c52164694d"),
                 Command.of(
                                 "update",
                                 "<memberID>",
                                 "Changes the peer URLs of a member.",
                                 MemberCommands::update)
-                        .with(PEER_URLS));
+                        .explained(
+                                "Afterwards, restart the member with a matching --listen-peer-urls.")
+                        .with(PEER_URLS)
+                        .examples(
+                                "member update 8e9e05c52164694d --peer-urls http://10.0.0.4:2381"),
+                Command.of(
+                                "remove",
+                                "<memberID>",
+                                "Removes a member from the cluster. The member stops.",
+                                MemberCommands::remove)
+                        .explained(
+                                "Its data cannot be reused. To bring the member back, add it again and start it with an empty data directory.")
+                        .examples("member remove 8e9e05c52164694d"));
     }
 
     private static int print(Invocation call, Function<MemberRequests, MembersAnswer> request) {
-        var stub = call.client().stub(ClusterGrpc::newBlockingStub);
-        call.print(request.apply(new MemberRequests(stub, true)));
+        if (call.isTool()) {
+            var tool = new ToolCall(call);
+            print(tool, tool.send(request));
+        } else {
+            var stub = call.client().stub(ClusterGrpc::newBlockingStub);
+            call.print(request.apply(new MemberRequests(stub, true)));
+        }
         return ExitCodes.OK;
     }
 
+    private static void print(ToolCall call, MembersAnswer response) {
+        if (call.isSimple() && !response.changed().isEmpty()) {
+            call.context().console().print(response.changed() + "\n");
+            return;
+        }
+        call.print(
+                response.rows(),
+                () -> {
+                    Map<String, @Nullable Object> fields = GoJson.fields(response.message());
+                    if (fields.containsKey("member")) {
+                        // The new member comes last.
+                        fields.put("member", fields.remove("member"));
+                    }
+                    return fields;
+                });
+    }
+
     private static long id(Invocation call) {
+        if (call.isTool()) {
+            return call.arguments().word(0, MemberId::parse).value();
+        }
         String word =
                 call.arguments().words(count -> count == 1, "member ID is not provided").get(0);
         try {
@@ -64,6 +131,9 @@ public final class MemberCommands {
     }
 
     private static List<String> peerUrls(Invocation call) {
+        if (call.isTool()) {
+            return call.arguments().list("peer-urls", url -> url);
+        }
         String urls = call.arguments().text("peer-urls");
         if (urls.isEmpty()) {
             throw CommandFailure.arguments("member peer urls not provided");

@@ -4,11 +4,12 @@ import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
 import io.metastore.api.etcdserverpb.Member;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.output.GoJson;
-import io.metastore.cli.tool.CommandGroup;
 import io.metastore.cli.tool.Endpoint;
+import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.MemberWithoutUrl;
-import io.metastore.cli.tool.OutputOptions;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.connection.ClusterConnection;
@@ -20,23 +21,26 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /**
  * One call of {@code metastore member} or {@code metastore endpoint}. Unlike etcdctl, they do not
  * wait for a connection, and explain why a request has failed.
  */
 final class ToolCall {
-    @Mixin private ConnectionOptions connection = new ConnectionOptions();
-    @Mixin private OutputOptions output = new OutputOptions();
+    private final ToolContext context;
+    private final ConnectionOptions connection;
+    private final Form form;
+    private final Arguments arguments;
 
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec command = CommandSpec.create();
+    ToolCall(Invocation call) {
+        context = call.context();
+        arguments = call.arguments();
+        connection = ConnectionOptions.of(arguments);
+        form = Form.of(arguments);
+    }
 
     ToolContext context() {
-        return ((CommandGroup) command.parent().userObject()).context();
+        return context;
     }
 
     /** Sends a request to any member. */
@@ -47,17 +51,13 @@ final class ToolCall {
     }
 
     /**
-     * Asks members in turn, and continues after failures.
+     * Asks members in turn, and continues after failures. To find all of them needs no majority.
      *
-     * @param cluster whether all members are asked, and not only the endpoints. This needs no
-     *     majority
      * @param question gets the endpoint and its channel
      * @param failed gets the endpoint, or what else is known of the member, and the reason
      */
-    void askEach(
-            boolean cluster,
-            BiConsumer<String, Channel> question,
-            BiConsumer<String, String> failed) {
+    void askEach(BiConsumer<String, Channel> question, BiConsumer<String, String> failed) {
+        boolean cluster = arguments.isOn(Members.CLUSTER.name());
         List<Member> members = cluster ? send(all -> all.list(false)).members() : List.of();
         for (Endpoint endpoint : cluster ? endpoints(members) : connection.endpoints()) {
             try (Connection member = connection.connect(endpoint)) {
@@ -85,7 +85,7 @@ final class ToolCall {
     }
 
     boolean isSimple() {
-        return output.form() == OutputOptions.Form.simple;
+        return form == Form.simple;
     }
 
     /**
@@ -94,7 +94,7 @@ final class ToolCall {
      */
     void print(List<List<String>> rows, Supplier<Object> json) {
         String text =
-                switch (output.form()) {
+                switch (form) {
                     case simple ->
                             rows.stream().skip(1).map(ToolCall::line).collect(Collectors.joining());
                     case table -> TextTable.of(rows, false);

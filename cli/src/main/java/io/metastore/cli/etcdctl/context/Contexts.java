@@ -2,11 +2,11 @@ package io.metastore.cli.etcdctl.context;
 
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -46,7 +46,8 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
             return environment;
         }
         Map<String, String> merged = new HashMap<>();
-        contexts.get(name).forEach((flag, value) -> merged.put(variable(flag), value));
+        contexts.get(name)
+                .forEach((flag, value) -> merged.put(Flag.variableOfEtcdctl(flag), value));
         if (chosen.isEmpty()) {
             merged.putAll(environment);
         } else {
@@ -75,10 +76,6 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
             }
         }
         return rest;
-    }
-
-    private static String variable(String flag) {
-        return "ETCDCTL_" + flag.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
     /** Removes {@code --context} from a command. Returns its value, or an empty text. */

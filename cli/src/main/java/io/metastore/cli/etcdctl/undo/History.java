@@ -35,25 +35,35 @@ final class History {
         return new KeyPages(call.client(), range, revision, false);
     }
 
-    /** The current revision, or 0 if the given one cannot be read. */
-    long probe(long revision) {
+    /** Why a revision cannot be read; empty if it can. */
+    String obstacle(long revision) {
+        try {
+            var unused = probe(revision);
+            return "";
+        } catch (StatusRuntimeException e) {
+            String reason = e.getStatus().getDescription();
+            if (EtcdError.COMPACTED.message().equals(reason)) {
+                return "revision %d has been compacted".formatted(revision);
+            }
+            if (EtcdError.FUTURE_REVISION.message().equals(reason)) {
+                return "the cluster has only reached revision " + probe(0);
+            }
+            throw e;
+        }
+    }
+
+    /** Reads at a revision, and returns the current one. */
+    private long probe(long revision) {
         var request =
                 RangeRequest.newBuilder()
                         .setKey(range.key())
                         .setRevision(revision)
                         .setCountOnly(true);
-        try {
-            return call.client()
-                    .stub(KVGrpc::newBlockingStub)
-                    .range(request.build())
-                    .getHeader()
-                    .getRevision();
-        } catch (StatusRuntimeException e) {
-            if (EtcdError.COMPACTED.message().equals(e.getStatus().getDescription())) {
-                return 0;
-            }
-            throw e;
-        }
+        return call.client()
+                .stub(KVGrpc::newBlockingStub)
+                .range(request.build())
+                .getHeader()
+                .getRevision();
     }
 
     /**

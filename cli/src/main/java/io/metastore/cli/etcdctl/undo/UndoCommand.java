@@ -10,8 +10,8 @@ import io.metastore.cli.etcdctl.kv.TimeFlags;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.BackupFlags;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
@@ -43,28 +43,29 @@ Keys get their leases back if these still exist. A key that somebody changes mea
     }
 
     public static Command command(Supplier<Backups> backups) {
-        List<Flag> flags =
-                new ArrayList<>(
-                        List.of(
-                                TimeFlags.BEFORE,
-                                TimeFlags.flag(TimeFlags.AT, "Instead, the end of this second"),
-                                Flag.integer("rev", 0, "Instead, the end of this revision."),
-                                Flag.bool(
-                                        "only-deleted",
-                                        "Only bring back deleted keys; change and delete none."),
-                                Flag.bool("dry-run", "Only show the plan."),
-                                Flag.bool("yes", "Do not ask. Needed without a terminal.").or('y'),
-                                Flag.integer(
-                                        "limit", 10, "How many deletions and writes are listed."),
-                                Flag.PREFIX));
-        flags.addAll(Backups.FLAGS);
         return Command.of(
                         NAME,
                         "<prefix>",
                         "Lists the latest changes below a prefix, or takes them back.",
                         call -> new UndoCommand(call, backups).run())
                 .explained(DETAILS)
-                .with(flags.toArray(Flag[]::new))
+                .with(
+                        TimeFlags.BEFORE,
+                        TimeFlags.flag(TimeFlags.AT, "Instead, the end of this second"),
+                        Flag.integer("rev", 0, "Instead, the end of this revision."),
+                        Flag.bool(
+                                "only-deleted",
+                                "Only bring back deleted keys; change and delete none."),
+                        Flag.bool("dry-run", "Only show the plan."),
+                        Flag.bool("yes", "Do not ask. Needed without a terminal.").or('y'),
+                        Flag.integer("limit", 10, "How many deletions and writes are listed."),
+                        Flag.PREFIX,
+                        Flag.text(
+                                "backup",
+                                "A continuous backup for what is compacted: a directory or s3://bucket/prefix."),
+                        BackupFlags.TIMELINE,
+                        BackupFlags.WORK_DIR)
+                .with(BackupFlags.LOCATION)
                 .examples(
                         "undo /config/",
                         "undo /config/ --before 14:02:11",
@@ -99,13 +100,8 @@ Keys get their leases back if these still exist. A key that somebody changes mea
     private long inHistory(Point point) {
         Instant second = point.second();
         if (second == null) {
-            long current = history.probe(0);
-            if (point.revision() > current) {
-                return lacking("the cluster has only reached revision " + current);
-            }
-            return history.probe(point.revision()) > 0
-                    ? point.revision()
-                    : lacking("revision %d has been compacted".formatted(point.revision()));
+            String obstacle = history.obstacle(point.revision());
+            return obstacle.isEmpty() ? point.revision() : lacking(obstacle);
         }
         RevisionAtResponse found = TimeFlags.ask(call, second, false);
         if (found.getRevision() == 1 && (backups == null || found.getObstacle().isEmpty())) {

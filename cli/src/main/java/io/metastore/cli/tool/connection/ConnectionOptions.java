@@ -2,12 +2,12 @@ package io.metastore.cli.tool.connection;
 
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.AbstractStub;
+import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.client.grpc.ConnectionOptions.User;
 import io.metastore.client.grpc.SignIn;
-import io.metastore.text.GoDuration;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.nio.NioEventLoopGroup;
@@ -21,7 +21,6 @@ import java.net.URI;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -31,10 +30,8 @@ import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
-/** Options for connecting to a cluster, with etcdctl's names, defaults and variables. */
+/** How a command connects to a cluster. */
 public final class ConnectionOptions {
     /** They log each failed attempt with a stack trace. The command says what failed. */
     private static final List<Logger> LIBRARIES =
@@ -50,99 +47,73 @@ public final class ConnectionOptions {
         LIBRARIES.forEach(library -> library.setLevel(Level.OFF));
     }
 
-    @Option(
-            names = "--endpoints",
-            split = ",",
-            paramLabel = "<url>",
-            defaultValue = "127.0.0.1:2379",
-            description = "Client URLs of members, separated by commas (${DEFAULT-VALUE}).")
-    private List<Endpoint> endpoints = List.of();
-
-    @Option(
-            names = "--dial-timeout",
-            paramLabel = "<duration>",
-            defaultValue = "2s",
-            description = "Timeout for connecting (2s).")
-    private Duration dialTimeout = Duration.ZERO;
-
-    @Option(
-            names = "--command-timeout",
-            paramLabel = "<duration>",
-            defaultValue = "5s",
-            description = "Timeout for a short request (5s).")
-    private Duration commandTimeout = Duration.ZERO;
-
-    @Option(
-            names = "--keepalive-time",
-            paramLabel = "<duration>",
-            defaultValue = "10s",
-            description = "Ping the server after this much inactivity, at least 10s (10s).")
-    private Duration keepAliveTime = Duration.ZERO;
-
-    @Option(
-            names = "--keepalive-timeout",
-            paramLabel = "<duration>",
-            defaultValue = "6s",
-            description = "Close the connection if a ping is not answered within this time (6s).")
-    private Duration keepAliveTimeout = Duration.ZERO;
-
-    @Mixin private TlsOptions tls = new TlsOptions();
-
-    @Mixin private UserOptions user = new UserOptions();
-
+    private final Arguments timeouts;
+    private final Duration dialTimeout;
+    private final Duration commandTimeout;
+    private final TlsOptions tls;
+    private final UserOptions user;
+    private List<Endpoint> endpoints;
     private final AtomicReference<@Nullable User> accepted = new AtomicReference<>();
 
+    private ConnectionOptions(
+            Arguments timeouts, List<Endpoint> endpoints, TlsOptions tls, UserOptions user) {
+        this.timeouts = timeouts;
+        this.dialTimeout = timeouts.duration("dial-timeout");
+        this.commandTimeout = timeouts.duration("command-timeout");
+        this.endpoints = endpoints;
+        this.tls = tls;
+        this.user = user;
+    }
+
+    /** Reads {@link ConnectionFlags#OF_TOOLS}. */
+    public static ConnectionOptions of(Arguments arguments) {
+        for (String file : List.of("cacert", "cert", "key")) {
+            // This would turn TLS off unnoticed.
+            if (arguments.isGiven(file) && arguments.text(file).isEmpty()) {
+                throw new ToolUsageException("--%s is empty; name a file".formatted(file));
+            }
+        }
+        return new ConnectionOptions(
+                arguments,
+                arguments.list("endpoints", Endpoint::parse),
+                new TlsOptions(arguments::text),
+                new UserOptions(arguments::text));
+    }
+
     /**
-     * The options of a command that reads its flags itself, and signs in itself.
+     * The options of a command of etcdctl, which signs in itself.
      *
-     * @param flags the value of a flag by its name without dashes; empty if there is none
      * @throws IllegalArgumentException if an endpoint is invalid
      */
-    public static ConnectionOptions of(UnaryOperator<String> flags) {
-        var options = new ConnectionOptions();
-        options.endpoints =
-                Arrays.stream(flags.apply("endpoints").split(","))
-                        .filter(text -> !text.isBlank())
-                        .map(Endpoint::parse)
-                        .toList();
-        options.dialTimeout = GoDuration.parse(flags.apply("dial-timeout"));
-        options.commandTimeout = GoDuration.parse(flags.apply("command-timeout"));
-        options.keepAliveTime = GoDuration.parse(flags.apply("keepalive-time"));
-        options.keepAliveTimeout = GoDuration.parse(flags.apply("keepalive-timeout"));
-        options.tls = TlsOptions.of(flags);
-        return options;
+    public static ConnectionOptions ofEtcdctl(Arguments arguments) {
+        List<Endpoint> endpoints =
+                arguments.list("endpoints", text -> text).stream().map(Endpoint::parse).toList();
+        return new ConnectionOptions(
+                arguments, endpoints, new TlsOptions(arguments::text), UserOptions.NOBODY);
     }
 
     /**
      * The options for a second cluster, with the same timeouts.
      *
-     * @param flags the values of its flags for TLS and its user, as for {@link #of}
+     * @param flags the values of its flags for TLS and its user, by their names without dashes
      */
     public ConnectionOptions forOther(List<Endpoint> others, UnaryOperator<String> flags) {
-        return with(others, TlsOptions.of(flags), UserOptions.of(flags));
+        return new ConnectionOptions(
+                timeouts, others, new TlsOptions(flags), new UserOptions(flags));
     }
 
     /** The same options for other members. */
     public ConnectionOptions at(List<Endpoint> others) {
-        return with(others, tls, user);
+        return new ConnectionOptions(timeouts, others, tls, user);
     }
 
     /** The same options with the user of other ones. */
     public ConnectionOptions withUserOf(ConnectionOptions other) {
-        return with(endpoints, tls, other.user);
+        return new ConnectionOptions(timeouts, endpoints, tls, other.user);
     }
 
-    private ConnectionOptions with(
-            List<Endpoint> newEndpoints, TlsOptions newTls, UserOptions newUser) {
-        var options = new ConnectionOptions();
-        options.endpoints = newEndpoints;
-        options.dialTimeout = dialTimeout;
-        options.commandTimeout = commandTimeout;
-        options.keepAliveTime = keepAliveTime;
-        options.keepAliveTimeout = keepAliveTimeout;
-        options.tls = newTls;
-        options.user = newUser;
-        return options;
+    public ConnectionOptions withoutUser() {
+        return new ConnectionOptions(timeouts, endpoints, tls, UserOptions.NOBODY);
     }
 
     /**
@@ -297,8 +268,9 @@ public final class ConnectionOptions {
         NettyChannelBuilder builder = to(endpoint);
         return (endpoint.usesTls() ? builder.sslContext(tls.context()) : builder.usePlaintext())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) dialTimeout.toMillis())
-                .keepAliveTime(keepAliveTime.toNanos(), TimeUnit.NANOSECONDS)
-                .keepAliveTimeout(keepAliveTimeout.toNanos(), TimeUnit.NANOSECONDS)
+                .keepAliveTime(timeouts.duration("keepalive-time").toNanos(), TimeUnit.NANOSECONDS)
+                .keepAliveTimeout(
+                        timeouts.duration("keepalive-timeout").toNanos(), TimeUnit.NANOSECONDS)
                 .maxInboundMessageSize(Integer.MAX_VALUE);
     }
 }

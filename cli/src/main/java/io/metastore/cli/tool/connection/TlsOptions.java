@@ -19,53 +19,28 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 
 /** Options for connections with TLS, with etcdctl's names and variables. */
 final class TlsOptions {
-    @Option(
-            names = "--cacert",
-            paramLabel = "<file>",
-            description = "Verify members with these authorities, not with those of the system.")
-    private @Nullable Path authorities;
-
-    @Option(
-            names = "--cert",
-            paramLabel = "<file>",
-            description = "Certificate to present to members.")
-    private @Nullable Path certificate;
-
-    @Option(names = "--key", paramLabel = "<file>", description = "Private key of --cert.")
-    private @Nullable Path key;
-
-    @Option(
-            names = "--insecure-skip-tls-verify",
-            description = "Use TLS, but do not verify members. Only for tests.")
-    private boolean anyServer;
-
-    @Option(
-            names = "--insecure-transport",
-            arity = "0..1",
-            paramLabel = "<bool>",
-            defaultValue = "true",
-            fallbackValue = "true",
-            description = "Connect without TLS if an endpoint has no scheme (true).")
-    private boolean plain = true;
-
+    private final @Nullable Path authorities;
+    private final @Nullable Path certificate;
+    private final @Nullable Path key;
+    private final boolean anyServer;
+    private final boolean plain;
     private @Nullable SslContext context;
 
     /** When the files of the context were last changed. */
     private List<Long> changed = List.of();
 
-    /** The options of a command that reads its flags itself. */
-    static TlsOptions of(UnaryOperator<String> flags) {
-        var options = new TlsOptions();
-        options.authorities = file(flags.apply("cacert"));
-        options.certificate = file(flags.apply("cert"));
-        options.key = file(flags.apply("key"));
-        options.anyServer = GoBoolean.parse(flags.apply("insecure-skip-tls-verify"));
-        options.plain = GoBoolean.parse(flags.apply("insecure-transport"));
-        return options;
+    /**
+     * @param flags the value of a flag by its name without dashes
+     */
+    TlsOptions(UnaryOperator<String> flags) {
+        authorities = file(flags.apply("cacert"));
+        certificate = file(flags.apply("cert"));
+        key = file(flags.apply("key"));
+        anyServer = GoBoolean.parse(flags.apply("insecure-skip-tls-verify"));
+        plain = GoBoolean.parse(flags.apply("insecure-transport"));
     }
 
     private static @Nullable Path file(String name) {

@@ -12,36 +12,23 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import picocli.CommandLine.Option;
 
 /** Options for signing in, with etcdctl's names and variables. */
 final class UserOptions {
-    @Option(
-            names = "--user",
-            paramLabel = "<name>[:<password>]",
-            description = "User to sign in as.")
-    private String user = "";
+    static final UserOptions NOBODY = new UserOptions(flag -> "");
 
-    @Option(
-            names = "--password",
-            paramLabel = "<password>",
-            description = "Password of --user. ETCDCTL_PASSWORD keeps it out of the process list.")
-    private String password = "";
-
-    @Option(
-            names = "--password-file",
-            paramLabel = "<file>",
-            description = "A file with that password. It is read each time the command signs in.")
-    private String passwordFile = "";
-
+    private final String user;
+    private final String password;
+    private final String passwordFile;
     private String lastRead = "";
 
-    static UserOptions of(UnaryOperator<String> flags) {
-        var options = new UserOptions();
-        options.user = flags.apply("user");
-        options.password = flags.apply("password");
-        options.passwordFile = flags.apply("password-file");
-        return options;
+    /**
+     * @param flags the value of a flag by its name without dashes
+     */
+    UserOptions(UnaryOperator<String> flags) {
+        user = flags.apply("user");
+        password = flags.apply("password");
+        passwordFile = flags.apply("password-file");
     }
 
     /**

@@ -2,7 +2,7 @@ package io.metastore.cli.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.cli.tool.OutputOptions.Form;
+import io.metastore.cli.tool.Form;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;

@@ -116,7 +116,7 @@ final class MemberPagesTest {
 
     private String read(String host, String path, Map<String, String> flags) throws IOException {
         Endpoint endpoint = Endpoint.parse("https://" + host + ":" + member.getAddress().getPort());
-        TlsOptions tls = TlsOptions.of(name -> flags.getOrDefault(name, ""));
+        TlsOptions tls = new TlsOptions(name -> flags.getOrDefault(name, ""));
         return new MemberPages(tls, 20_000).read(endpoint, path, "alice");
     }
 
@@ -149,7 +149,7 @@ final class MemberPagesTest {
         Files.setLastModifiedTime(file("bob.crt"), FileTime.fromMillis(0));
         Map<String, String> flags = alice();
         TlsOptions tls =
-                TlsOptions.of(name -> flags.getOrDefault(name, "").replace("alice.", "bob."));
+                new TlsOptions(name -> flags.getOrDefault(name, "").replace("alice.", "bob."));
         Endpoint endpoint = Endpoint.parse("https://127.0.0.1:" + member.getAddress().getPort());
         assertThatThrownBy(() -> new MemberPages(tls, 20_000).read(endpoint, "/version", "bob"));
         assertThat(tls.context()).isSameAs(tls.context());

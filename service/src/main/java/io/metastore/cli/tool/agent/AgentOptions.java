@@ -1,28 +1,37 @@
 package io.metastore.cli.tool.agent;
 
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.Health;
 import io.metastore.copy.Site;
 import java.net.URI;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 
 /** The options of the commands that keep running. */
 public final class AgentOptions {
-    @Option(
-            names = "--spool-bytes",
-            paramLabel = "<n>",
-            description =
-                    "How many changes may wait in --work-dir until they can be passed on (8589934592).")
-    private long spoolBytes = 8L << 30;
+    public static final List<Flag> FLAGS =
+            List.of(
+                    BackupFlags.WORK_DIR,
+                    Flag.integer(
+                            "spool-bytes",
+                            8L << 30,
+                            "How many changes may wait in --work-dir until they can be passed on."),
+                    Flag.text(
+                            "listen-metrics-url",
+                            "Serve /metrics and /readyz here, such as http://127.0.0.1:2381."));
 
-    @Option(
-            names = "--listen-metrics-url",
-            paramLabel = "<url>",
-            description = "Serve /metrics and /readyz here, such as http://127.0.0.1:2381.")
-    private @Nullable URI listen;
+    private final long spoolBytes;
+    private final @Nullable URI listen;
+
+    public AgentOptions(Arguments arguments) {
+        spoolBytes = arguments.number("spool-bytes");
+        listen = arguments.orNull("listen-metrics-url", URI::create);
+    }
 
     public long spoolBytes() {
         if (spoolBytes <= 0) {

@@ -1,9 +1,13 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.transfer.FileCommands;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
-import io.metastore.cli.tool.ProgressOption;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
@@ -14,69 +18,59 @@ import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.WorkDirectory;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code backup export}, or {@code export} with {@code --backup}. It needs no cluster. */
-@Command(
-        name = "export",
-        description = "Prints the keys with a prefix from a continuous backup, as lines of JSON.%n",
-        footer = {
-            "",
-            "The keys as they were just before a time:",
-            "  metastore backup export s3://backups/prod /config/ --before 09:41:07",
-            "To bring them back, see metastore undo --help."
-        })
-public final class BackupExportCommand implements Callable<Integer> {
+public final class BackupExportCommand {
     private final ToolContext context;
-
-    @Mixin private LocationOptions options = new LocationOptions();
-    @Mixin private PointOptions point = new PointOptions();
-    @Mixin private ProgressOption progress = new ProgressOption();
-    @Mixin private WorkOption work = new WorkOption();
-
-    @Option(
-            names = "--backup",
-            paramLabel = "<location>",
-            description = "The location, in place of the first argument.")
-    private String location = "";
-
-    @Option(
-            names = "--prefix",
-            paramLabel = "<prefix>",
-            description = "The prefix, in place of the argument.")
-    private @Nullable String prefix;
-
-    @Parameters(
-            paramLabel = "LOCATION [PREFIX]",
-            arity = "0..2",
-            hideParamSyntax = true,
-            description = LocationOptions.DESCRIPTION + " Without a prefix, all keys are printed.")
-    private List<String> words = List.of();
-
+    private final Arguments flags;
     private long count;
 
-    public BackupExportCommand(ToolContext context) {
-        this.context = context;
+    private BackupExportCommand(Invocation call) {
+        context = call.context();
+        flags = call.arguments();
     }
 
-    @Override
-    public Integer call() {
-        var rest = new ArrayDeque<>(words);
-        location = location.isEmpty() ? Objects.requireNonNullElse(rest.poll(), "") : location;
-        prefix = prefix == null ? rest.poll() : prefix;
+    public static Command command() {
+        return Command.of(
+                        "export",
+                        "[location] [prefix]",
+                        "Prints the keys with a prefix from a continuous backup, as lines of JSON.",
+                        call -> new BackupExportCommand(call).run())
+                .explained(
+                        LocationOptions.DESCRIPTION
+                                + " Without a prefix, all keys are printed. To bring keys back, see metastore undo --help.")
+                .with(
+                        Flag.text("backup", "The location, in place of the first argument."),
+                        Flag.text("prefix", "The prefix, in place of the argument."),
+                        BackupFlags.WORK_DIR,
+                        ToolContext.PROGRESS)
+                .with(PointOptions.FLAGS)
+                .with(BackupFlags.LOCATION)
+                .examples(
+                        "# The keys as they were just before a time:",
+                        "backup export s3://backups/prod /config/ --before 09:41:07");
+    }
+
+    private int run() {
+        var rest = new ArrayDeque<>(flags.words());
+        String location =
+                flags.text("backup").isEmpty()
+                        ? Objects.requireNonNullElse(rest.poll(), "")
+                        : flags.text("backup");
+        String prefix =
+                flags.isGiven("prefix")
+                        ? flags.text("prefix")
+                        : Objects.requireNonNullElse(rest.poll(), "");
         if (location.isEmpty() || !rest.isEmpty()) {
             throw new ToolUsageException("expected a location, and at most one prefix");
         }
         long revision =
-                options.use(
-                        location, (shelf, key) -> export(Catalog.read(Location.open(shelf, key))));
+                new LocationOptions(flags)
+                        .use(
+                                location,
+                                (shelf, key) ->
+                                        export(Catalog.read(Location.open(shelf, key)), prefix));
         if (context.console().out().checkError()) {
             throw new ToolFailure("cannot write to standard output");
         }
@@ -87,13 +81,13 @@ public final class BackupExportCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private long export(Catalog catalog) throws IOException {
-        RestorePoint found = point.find(catalog, context.console());
-        try (WorkDirectory room = work.open();
-                var shown = new ReplayProgress(progress, context)) {
+    private long export(Catalog catalog, String prefix) throws IOException {
+        RestorePoint found = new PointOptions(flags).find(catalog, context.console());
+        try (WorkDirectory room = WorkOption.open(flags);
+                var shown = new ReplayProgress(context)) {
             new Replay(catalog, found, room.path(), shown.watchers())
                     .visit(
-                            Numbers.bytes(Objects.requireNonNullElse(prefix, "")),
+                            Numbers.bytes(prefix),
                             key -> {
                                 shown.clear();
                                 context.console().out().print(FileCommands.line(key));

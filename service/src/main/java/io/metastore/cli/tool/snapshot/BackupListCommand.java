@@ -1,10 +1,12 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
-import io.metastore.cli.tool.OutputOptions;
 import io.metastore.cli.tool.TextTable;
-import io.metastore.cli.tool.ToolContext;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.RestorePoint;
@@ -20,28 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Parameters;
 
 /** Shows what a continuous backup can restore. */
-@Command(
-        name = "list",
-        description = {
-            "Shows the times and revisions that a continuous backup can restore, and the gaps.",
-            "It finds missing files, but reads only a few; backup verify reads all. The exit code"
-                    + " is 1 if it finds damage.%n"
-        })
-public final class BackupListCommand implements Callable<Integer> {
-    private final ToolContext context;
-
-    @Mixin private LocationOptions options = new LocationOptions();
-    @Mixin private OutputOptions output = new OutputOptions();
-
-    @Parameters(paramLabel = "LOCATION", description = LocationOptions.DESCRIPTION)
-    private String location = "";
-
+public final class BackupListCommand {
     /**
      * Chapters without a gap between them.
      *
@@ -74,23 +57,36 @@ public final class BackupListCommand implements Callable<Integer> {
         }
     }
 
-    public BackupListCommand(ToolContext context) {
-        this.context = context;
+    private BackupListCommand() {}
+
+    public static Command command() {
+        return Command.of(
+                        "list",
+                        "<location>",
+                        "Shows the times and revisions that a continuous backup can restore, and the gaps.",
+                        BackupListCommand::run)
+                .explained(
+                        "It finds missing files, but reads only a few; backup verify reads all. The exit code is 1 if it finds damage. "
+                                + LocationOptions.DESCRIPTION)
+                .with(Form.FLAG)
+                .with(BackupFlags.LOCATION);
     }
 
-    @Override
-    public Integer call() {
+    private static int run(Invocation call) {
         Catalog catalog =
-                options.use(location, (shelf, key) -> Catalog.read(Location.open(shelf, key)));
+                new LocationOptions(call.arguments())
+                        .use(
+                                call.arguments().word(0),
+                                (shelf, key) -> Catalog.read(Location.open(shelf, key)));
         List<Span> spans = spans(catalog.chapters());
-        context.console()
+        call.console()
                 .print(
-                        switch (output.form()) {
+                        switch (Form.of(call.arguments())) {
                             case simple -> lines(spans);
                             case table -> table(spans);
                             case json -> json(spans, catalog);
                         });
-        catalog.explainedDamage().forEach(context.console()::error);
+        catalog.explainedDamage().forEach(call.console()::error);
         return catalog.explainedDamage().isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }
 

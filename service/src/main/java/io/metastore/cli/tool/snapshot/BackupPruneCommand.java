@@ -1,7 +1,11 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
-import io.metastore.cli.tool.ToolContext;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.RestorePoint;
@@ -10,54 +14,49 @@ import io.metastore.text.Times;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Deletes the old files of a continuous backup, as its agent does. */
-@Command(
-        name = "prune",
-        description = {
-            "Deletes what a continuous backup does not need for --keep. The newest base always stays.",
-            "It works on a full disk, and while an agent runs. Gaps do not count as kept time.%n"
-        },
-        footer = {"", "  metastore backup prune backups --keep 2d --dry-run"})
-public final class BackupPruneCommand implements Callable<Integer> {
-    private final ToolContext context;
+public final class BackupPruneCommand {
+    private BackupPruneCommand() {}
 
-    @Mixin private LocationOptions options = new LocationOptions();
-
-    @Parameters(paramLabel = "LOCATION", description = LocationOptions.DESCRIPTION)
-    private String location = "";
-
-    @Option(
-            names = "--keep",
-            paramLabel = "<duration>",
-            required = true,
-            description = "How far back from the newest point a restore must be possible.")
-    private String keep = "";
-
-    @Option(names = "--dry-run", description = "Only say what would be deleted.")
-    private boolean dryRun;
-
-    public BackupPruneCommand(ToolContext context) {
-        this.context = context;
+    public static Command command() {
+        return Command.of(
+                        "prune",
+                        "<location>",
+                        "Deletes what a continuous backup does not need for --keep.",
+                        BackupPruneCommand::run)
+                .explained(
+                        "The newest base always stays. It works on a full disk, and while an agent runs. Gaps do not count as kept time. "
+                                + LocationOptions.DESCRIPTION)
+                .with(
+                        Flag.text(
+                                        "keep",
+                                        "How far back from the newest point a restore must be possible.")
+                                .mandatory(),
+                        Flag.bool("dry-run", "Only say what would be deleted."))
+                .with(BackupFlags.LOCATION)
+                .examples("backup prune backups --keep 2d --dry-run");
     }
 
-    @Override
-    public Integer call() {
-        long millis = FlagDuration.of("--keep", keep).toMillis();
-        context.console()
+    private static int run(Invocation call) {
+        Arguments flags = call.arguments();
+        long millis = FlagDuration.of(flags, "keep").toMillis();
+        call.console()
                 .print(
-                        options.use(
-                                location,
-                                (shelf, key) -> prune(Location.open(shelf, key), millis)));
+                        new LocationOptions(flags)
+                                .use(
+                                        flags.word(0),
+                                        (shelf, key) ->
+                                                prune(
+                                                        Location.open(shelf, key),
+                                                        millis,
+                                                        flags.isOn("dry-run"))));
         return ExitCode.OK;
     }
 
-    private String prune(Location opened, long keepMillis) throws IOException {
+    private static String prune(Location opened, long keepMillis, boolean dryRun)
+            throws IOException {
+
         Catalog catalog = Catalog.read(opened);
         Optional<Base> oldest = catalog.oldestNeeded(keepMillis);
         if (oldest.isEmpty()) {

@@ -1,11 +1,16 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
-import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.agent.AgentOptions;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.agent.StatusServer;
+import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.WorkDirectory;
@@ -16,85 +21,69 @@ import io.metastore.copy.agent.AgentStatus;
 import io.metastore.copy.agent.BackupAgent;
 import io.metastore.copy.agent.Reporter;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Runs the agent of a continuous backup. */
-@Command(
-        name = "run",
-        description = {
-            "Keeps a continuous backup of a MetaStore or etcd cluster, until it is stopped.",
-            "It stores a snapshot from time to time, and all changes in between. It changes"
-                    + " nothing in the cluster. With authentication, its user needs the role root."
-                    + " Of several agents with the same location, one writes and the others stand"
-                    + " by.%n"
-        },
-        footer = {
-            "",
-            "Encrypted, in S3:",
-            "  openssl rand -base64 32 > backup.key",
-            "  metastore backup run s3://backups/prod --key-file backup.key",
-            "Next:",
-            "  metastore backup list LOCATION                        shows what can be restored",
-            "  metastore snapshot restore LOCATION --to-time 09:41   creates a new cluster"
-        })
-public final class BackupRunCommand implements Callable<Integer> {
-    private final ToolContext context;
+public final class BackupRunCommand {
+    private BackupRunCommand() {}
 
-    @Mixin private ConnectionOptions connection = new ConnectionOptions();
-    @Mixin private LocationOptions options = new LocationOptions();
-    @Mixin private AgentOptions running = new AgentOptions();
-    @Mixin private WorkOption work = new WorkOption();
-
-    @Parameters(paramLabel = "LOCATION", description = LocationOptions.DESCRIPTION)
-    private String location = "";
-
-    @Option(
-            names = "--interval",
-            paramLabel = "<duration>",
-            description = "How often changes are stored. A disaster loses this much (5s).")
-    private String interval = "5s";
-
-    @Option(
-            names = "--base-every",
-            paramLabel = "<duration>",
-            description =
-                    "How often a snapshot is stored. A restore replays the changes since (6h).")
-    private String baseEvery = "6h";
-
-    @Option(
-            names = "--keep",
-            paramLabel = "<duration>",
-            description = "How far back a restore must be possible. Older files are deleted (7d).")
-    private String keep = "7d";
-
-    public BackupRunCommand(ToolContext context) {
-        this.context = context;
+    public static Command command() {
+        return Command.of(
+                        "run",
+                        "<location>",
+                        "Keeps a continuous backup of a MetaStore or etcd cluster, until it is stopped.",
+                        BackupRunCommand::run)
+                .explained(
+                        "It stores a snapshot from time to time, and all changes in between. It changes nothing in the cluster. With authentication, its user needs the role root. Of several agents with the same location, one writes and the others stand by. "
+                                + LocationOptions.DESCRIPTION)
+                .with(
+                        Flag.text(
+                                "interval",
+                                "5s",
+                                "How often changes are stored. A disaster loses this much."),
+                        Flag.text(
+                                "base-every",
+                                "6h",
+                                "How often a snapshot is stored. A restore replays the changes since."),
+                        Flag.text(
+                                "keep",
+                                "7d",
+                                "How far back a restore must be possible. Older files are deleted."))
+                .with(BackupFlags.LOCATION)
+                .with(AgentOptions.FLAGS)
+                .with(ConnectionFlags.OF_TOOLS)
+                .examples(
+                        "# Encrypted, in S3, after: openssl rand -base64 32 > backup.key",
+                        "backup run s3://backups/prod --key-file backup.key",
+                        "# See what can be restored, and create a new cluster from it:",
+                        "backup list s3://backups/prod --key-file backup.key",
+                        "backup restore s3://backups/prod --key-file backup.key --before 09:41");
     }
 
-    @Override
-    public Integer call() {
+    private static int run(Invocation call) {
+        Arguments flags = call.arguments();
+        String location = flags.word(0);
+        var connection = ConnectionOptions.of(flags);
+        var options = new LocationOptions(flags);
+        var running = new AgentOptions(flags);
         var settings =
                 new AgentSettings(
-                        FlagDuration.of("--interval", interval),
-                        FlagDuration.of("--base-every", baseEvery),
-                        FlagDuration.of("--keep", keep),
+                        FlagDuration.of(flags, "interval"),
+                        FlagDuration.of(flags, "base-every"),
+                        FlagDuration.of(flags, "keep"),
                         running.spoolBytes());
+
         try (Site cluster = Members.site(connection)) {
-            AgentLog log = AgentOptions.log(cluster, context.console());
+            AgentLog log = AgentOptions.log(cluster, call.console());
             var status = new AgentStatus(cluster.host(), log, settings);
             try (StatusServer unused = running.serve(status, log)) {
                 return options.use(
                         location,
                         (shelf, key) -> {
                             Location opened = Location.create(shelf, key);
-                            WorkDirectory directory = work.open();
+                            WorkDirectory directory = WorkOption.open(flags);
                             log.log(
                                     "backing up %s to %s"
                                             .formatted(connection.endpoints(), location));

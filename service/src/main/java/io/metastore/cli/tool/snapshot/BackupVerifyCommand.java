@@ -1,9 +1,13 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
-import io.metastore.cli.tool.OutputOptions;
-import io.metastore.cli.tool.ProgressOption;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.continuous.Catalog;
@@ -23,54 +27,53 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Proves that a continuous backup can be restored. */
-@Command(
-        name = "verify",
-        description = {
-            "Proves that a continuous backup can be restored.",
-            "It loads each base, replays the changes after it, and compares all keys with the next"
-                    + " base. The exit code is 1 if something is wrong.%n"
-        })
-public final class BackupVerifyCommand implements Callable<Integer> {
+public final class BackupVerifyCommand {
     private final ToolContext context;
     private final List<Verification.Result> results = new ArrayList<>();
 
-    @Mixin private LocationOptions options = new LocationOptions();
-    @Mixin private OutputOptions output = new OutputOptions();
-    @Mixin private ProgressOption progress = new ProgressOption();
-    @Mixin private WorkOption work = new WorkOption();
-
-    @Parameters(paramLabel = "LOCATION", description = LocationOptions.DESCRIPTION)
-    private String location = "";
-
-    @Option(
-            names = "--max-age",
-            paramLabel = "<duration>",
-            description = "Fail if the newest point is older, as it is when the agent has died.")
-    private @Nullable String maxAge;
+    private final Arguments flags;
+    private final Form form;
 
     /** The newest point, and its age when the command began. */
     private @Nullable Instant newest;
 
     private long ageSeconds;
 
-    public BackupVerifyCommand(ToolContext context) {
-        this.context = context;
+    private BackupVerifyCommand(Invocation call) {
+        context = call.context();
+        flags = call.arguments();
+        form = Form.of(flags);
     }
 
-    @Override
-    public Integer call() {
-        Duration allowed = maxAge == null ? null : FlagDuration.of("--max-age", maxAge);
+    public static Command command() {
+        return Command.of(
+                        "verify",
+                        "<location>",
+                        "Proves that a continuous backup can be restored.",
+                        call -> new BackupVerifyCommand(call).run())
+                .explained(
+                        "It loads each base, replays the changes after it, and compares all keys with the next base. The exit code is 1 if something is wrong. "
+                                + LocationOptions.DESCRIPTION)
+                .with(
+                        Flag.text(
+                                "max-age",
+                                "Fail if the newest point is older than this, as it is when the agent has died."),
+                        BackupFlags.WORK_DIR,
+                        ToolContext.PROGRESS,
+                        Form.FLAG)
+                .with(BackupFlags.LOCATION);
+    }
+
+    private int run() {
+        Duration allowed = flags.isGiven("max-age") ? FlagDuration.of(flags, "max-age") : null;
         List<String> problems =
-                options.use(
-                        location, (shelf, key) -> verify(Catalog.read(Location.open(shelf, key))));
+                new LocationOptions(flags)
+                        .use(
+                                flags.word(0),
+                                (shelf, key) -> verify(Catalog.read(Location.open(shelf, key))));
         Map<String, Object> summary = new TreeMap<>(Map.of("problems", problems));
         String age = "";
         if (newest != null) {
@@ -83,7 +86,7 @@ public final class BackupVerifyCommand implements Callable<Integer> {
                                     GoDuration.text(Duration.ofSeconds(Math.abs(ageSeconds))),
                                     ageSeconds < 0 ? "in the future" : "ago");
             if (allowed != null && Math.abs(ageSeconds) > allowed.toSeconds()) {
-                problems.add("the %s; --max-age is %s".formatted(age, maxAge));
+                problems.add("the %s; --max-age is %s".formatted(age, flags.text("max-age")));
             }
         }
         var table = new TextTable("base", "revision", "last revision", "compared", "ok");
@@ -101,7 +104,7 @@ public final class BackupVerifyCommand implements Callable<Integer> {
         summary.put("bases", bases);
         context.console()
                 .print(
-                        switch (output.form()) {
+                        switch (form) {
                             case simple ->
                                     (age.isEmpty() ? "" : "The " + age + ".\n")
                                             + (problems.isEmpty()
@@ -120,8 +123,8 @@ public final class BackupVerifyCommand implements Callable<Integer> {
             newest = RestorePoint.secondBefore(last.getLastMark().getTimeMillis());
             ageSeconds = Duration.between(newest, Instant.now()).toSeconds();
         }
-        try (WorkDirectory room = work.open();
-                var shown = new ReplayProgress(progress, context)) {
+        try (WorkDirectory room = WorkOption.open(flags);
+                var shown = new ReplayProgress(context)) {
             Verification.run(
                     catalog,
                     room.path(),
@@ -144,7 +147,7 @@ public final class BackupVerifyCommand implements Callable<Integer> {
 
     private void add(Verification.Result result) {
         results.add(result);
-        if (output.form() == OutputOptions.Form.simple && result.problem().isEmpty()) {
+        if (form == Form.simple && result.problem().isEmpty()) {
             context.console()
                     .print(
                             "base at revision %d%s: replayed to revision %d\n"

@@ -1,7 +1,6 @@
 package io.metastore.cli.tool.snapshot;
 
 import io.metastore.backup.RestoreOptions;
-import io.metastore.cli.tool.ProgressOption;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.continuous.Catalog;
@@ -41,11 +40,7 @@ final class ContinuousRestore {
         this.severalMembers = severalMembers;
     }
 
-    RestoredState run(
-            Location location,
-            RestoredDirectory fresh,
-            ProgressOption progress,
-            boolean disableAuth)
+    RestoredState run(Location location, RestoredDirectory fresh, boolean disableAuth)
             throws IOException {
         Catalog catalog = Catalog.read(location);
         RestorePoint point = wanted.find(catalog, context.console());
@@ -67,7 +62,7 @@ final class ContinuousRestore {
                             "warning: clients have seen revisions up to %d, and --bump-revision stays below; the default is safe"
                                     .formatted(highest));
         }
-        try (var shown = new ReplayProgress(progress, context)) {
+        try (var shown = new ReplayProgress(context)) {
             return fresh.create(
                     room -> new Replay(catalog, point, room, shown.watchers()),
                     new RestoreOptions(false, bump),

@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.text.Times;
 import java.time.Duration;
@@ -10,7 +11,9 @@ final class FlagDuration {
 
     private FlagDuration() {}
 
-    static Duration of(String flag, String text) {
+    static Duration of(Arguments flags, String name) {
+        String flag = "--" + name;
+        String text = flags.text(name);
         try {
             Duration duration = Times.duration(text);
             if (duration.compareTo(MIN) < 0) {

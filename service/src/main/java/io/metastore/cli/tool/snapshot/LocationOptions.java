@@ -1,5 +1,8 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.GoBoolean;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.continuous.BackupKey;
@@ -8,21 +11,22 @@ import io.metastore.continuous.DirectoryShelf;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.Shelf;
 import io.metastore.s3.ObjectLocation;
+import io.metastore.s3.ObjectStore;
 import io.metastore.s3.ObjectStoreException;
+import io.metastore.s3.StoreSettings;
 import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Options for the place of a backup, and for its key. */
 public final class LocationOptions {
-    static final String DESCRIPTION = "A directory or s3://bucket/prefix.";
+    static final String DESCRIPTION = "A location is a directory or s3://bucket/prefix.";
 
     /** The work of a command. */
     @FunctionalInterface
@@ -30,15 +34,31 @@ public final class LocationOptions {
         T of(Shelf shelf, @Nullable BackupKey key) throws IOException;
     }
 
-    @Mixin final S3Options s3 = new S3Options();
+    private final Arguments flags;
+    private final @Nullable Path keyFile;
 
-    @Option(
-            names = "--key-file",
-            paramLabel = "<file>",
-            description =
-                    "The key that encrypts the backup: 32 random bytes in base64 or"
-                            + " hexadecimal.")
-    private @Nullable Path keyFile;
+    /** Reads {@link BackupFlags#LOCATION}. */
+    public LocationOptions(Arguments flags) {
+        this.flags = flags;
+        this.keyFile = flags.orNull("key-file", Path::of);
+    }
+
+    /** The caller closes it. */
+    ObjectStore openS3() {
+        URI endpoint = flags.orNull("s3-endpoint", URI::create);
+        if (endpoint != null
+                && (endpoint.getHost() == null
+                        || !String.valueOf(endpoint.getScheme()).matches("https?"))) {
+            throw new ToolUsageException(
+                    "--s3-endpoint %s: expected a URL such as https://s3.example.com"
+                            .formatted(endpoint));
+        }
+        return ObjectStore.open(
+                new StoreSettings(
+                        endpoint,
+                        flags.orNull("s3-region"),
+                        flags.orNull("s3-force-path-style", GoBoolean::parse)));
+    }
 
     boolean hasKey() {
         return keyFile != null;
@@ -87,7 +107,7 @@ public final class LocationOptions {
     /** The caller closes it. */
     public Shelf shelf(String location) {
         if (location.matches("s3://[^/]+(/.*)?")) {
-            return new BucketShelf(location.replaceFirst("/+$", "") + "/", s3.open());
+            return new BucketShelf(location.replaceFirst("/+$", "") + "/", openS3());
         }
         if (location.isEmpty() || location.contains("://")) {
             throw new ToolUsageException(

@@ -1,7 +1,10 @@
 package io.metastore.cli.tool.snapshot;
 
 import io.metastore.cli.etcdctl.kv.Point;
+import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
@@ -20,49 +23,47 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 
 /** Options that choose a moment of a continuous backup. */
 final class PointOptions {
     private static final DateTimeFormatter SEEN =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT);
 
-    @Option(
-            names = "--before",
-            paramLabel = "<time|n>",
-            description =
-                    "The state of a continuous backup just before this revision or time, such as "
-                            + Times.EXAMPLES
-                            + " (default: the newest).")
-    private @Nullable String before;
-
-    @Option(
-            names = "--at",
-            paramLabel = "<time>",
-            description = "The state at the end of this second.")
-    private @Nullable String at;
-
-    @Option(names = "--rev", paramLabel = "<n>", description = "The state at this revision.")
-    private @Nullable Long rev;
-
-    @Option(names = "--to-time", paramLabel = "<time>", description = "Like --before, for a time.")
-    private @Nullable String time;
-
-    @Option(names = "--to-revision", paramLabel = "<n>", description = "The same as --rev.")
-    private @Nullable Long revision;
-
-    @Option(
-            names = "--timeline",
-            paramLabel = "<n>",
-            description = "The timeline, if several have the revision (see backup list).")
-    private long timeline;
+    static final List<Flag> FLAGS =
+            List.of(
+                    Flag.text(
+                            "before",
+                            "The state of a continuous backup just before this revision or time, such as "
+                                    + Times.EXAMPLES
+                                    + " (default: the newest)."),
+                    Flag.text("at", "The state at the end of this second."),
+                    Flag.of(Flag.Kind.INTEGER, "rev", "The state at this revision."),
+                    Flag.text("to-time", "Like --before, for a time."),
+                    Flag.of(Flag.Kind.INTEGER, "to-revision", "The same as --rev."),
+                    BackupFlags.TIMELINE);
 
     private final List<String> warnings = new ArrayList<>();
+    private final long timeline;
+    private @Nullable String before;
+    private @Nullable String at;
+    private @Nullable Long rev;
+    private @Nullable String time;
+    private @Nullable Long revision;
     private @Nullable Point given;
 
-    /** For a command that has read the flags itself. */
-    void use(Point point) {
-        given = point;
+    PointOptions(Arguments flags) {
+        before = flags.orNull("before");
+        at = flags.orNull("at");
+        rev = flags.orNull("rev", Long::valueOf);
+        time = flags.orNull("to-time");
+        revision = flags.orNull("to-revision", Long::valueOf);
+        timeline = flags.number("timeline");
+    }
+
+    /** For a command that has read the point itself. */
+    PointOptions(Point point, long timeline) {
+        this.given = point;
+        this.timeline = timeline;
     }
 
     /** Says what the point lacks. */

@@ -1,20 +1,18 @@
 package io.metastore.cli.tool.snapshot;
 
 import io.metastore.cli.tool.Progress;
-import io.metastore.cli.tool.ProgressOption;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.continuous.Replay;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the progress of replays: first the bytes of a base, then the revisions. One thread. */
 final class ReplayProgress implements AutoCloseable {
-    private final ProgressOption option;
     private final ToolContext context;
     private @Nullable Progress shown;
     private String unit = "";
 
-    ReplayProgress(ProgressOption option, ToolContext context) {
-        this.option = option;
+    ReplayProgress(ToolContext context) {
+
         this.context = context;
     }
 
@@ -28,7 +26,7 @@ final class ReplayProgress implements AutoCloseable {
         if (shown == null || !unit.equals(wanted)) {
             clear();
             unit = wanted;
-            shown = option.begin(context, wanted);
+            shown = context.progress(wanted);
         }
         return shown;
     }

@@ -2,6 +2,8 @@ package io.metastore.cli.tool.snapshot;
 
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.UrlList;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.datadir.NewMember;
 import io.metastore.datadir.ShellWord;
@@ -13,40 +15,37 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 
 /** Options that describe the new cluster and member, with the flags of etcdutl and the server. */
 final class RestoredMemberOptions {
     private static final String NEXT_LINE = " \\\n    ";
     private static final String PEER_URL = "http://localhost:2380";
 
-    @Option(
-            names = "--name",
-            paramLabel = "<name>",
-            defaultValue = "default",
-            description = "Name of this member (default).")
-    private String name = "default";
+    static final List<Flag> FLAGS =
+            List.of(
+                    Flag.text("name", "default", "Name of this member."),
+                    Flag.text(
+                            "initial-cluster",
+                            "All members of the new cluster, as name=url,... (default: only this member)."),
+                    Flag.text(
+                            "initial-cluster-token",
+                            "etcd-cluster",
+                            "Token that makes the IDs of this cluster unique."),
+                    Flag.text(
+                            "initial-advertise-peer-urls",
+                            "URLs at which other members reach this member (default: taken from --initial-cluster, otherwise http://localhost:2380)."));
 
-    @Option(
-            names = "--initial-cluster",
-            paramLabel = "<name=url,...>",
-            description = "All members of the new cluster (default: only this member).")
-    private @Nullable String initialCluster;
+    private final String name;
+    private final @Nullable String initialCluster;
+    private final String token;
+    private final @Nullable String advertisePeerUrls;
 
-    @Option(
-            names = "--initial-cluster-token",
-            paramLabel = "<text>",
-            defaultValue = "etcd-cluster",
-            description = "Token that makes the IDs of this cluster unique (etcd-cluster).")
-    private String token = "etcd-cluster";
-
-    @Option(
-            names = "--initial-advertise-peer-urls",
-            paramLabel = "<url,...>",
-            description =
-                    "URLs at which other members reach this member (default: taken"
-                            + " from --initial-cluster, otherwise http://localhost:2380).")
-    private @Nullable String advertisePeerUrls;
+    RestoredMemberOptions(Arguments flags) {
+        name = flags.text("name");
+        initialCluster = flags.orNull("initial-cluster");
+        token = flags.text("initial-cluster-token");
+        advertisePeerUrls = flags.orNull("initial-advertise-peer-urls");
+    }
 
     /** The member described by the flags. */
     NewMember member() {

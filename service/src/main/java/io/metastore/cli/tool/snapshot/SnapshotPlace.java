@@ -17,12 +17,12 @@ sealed interface SnapshotPlace extends AutoCloseable permits FilePlace, ObjectPl
      *
      * @param text a file name or {@code s3://bucket/key}
      */
-    static SnapshotPlace of(String text, S3Options s3) {
+    static SnapshotPlace of(String text, LocationOptions options) {
         if (!ObjectLocation.isMeant(text)) {
             return new FilePlace(Path.of(text));
         }
         try {
-            return new ObjectPlace(ObjectLocation.parse(text), s3.open());
+            return new ObjectPlace(ObjectLocation.parse(text), options.openS3());
         } catch (IllegalArgumentException e) {
             throw new ToolUsageException(text + ": " + e.getMessage());
         }

@@ -3,12 +3,16 @@ package io.metastore.cli.tool.snapshot;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.StateSource;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
+import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
-import io.metastore.cli.tool.OutputOptions;
 import io.metastore.cli.tool.Progress;
-import io.metastore.cli.tool.ProgressOption;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
@@ -25,148 +29,105 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * Creates the data directory for a member of a new cluster from a snapshot or an etcd data
  * directory.
  */
-@Command(
-        name = "restore",
-        description = {
-            "Creates the data directory for a member of a new cluster, from a"
-                    + " snapshot or from an etcd data directory.",
-            "Reads snapshots of MetaStore and of etcd 3.4 to 3.7, and the"
-                    + " data directory of any stopped member of etcd 3.5 to 3.7, even"
-                    + " one that was killed. The source is not changed. Run this"
-                    + " command once for each new member, with the same FILE,"
-                    + " --initial-cluster and token, but a different --name. The new"
-                    + " cluster gets its own ID, so members of the old cluster cannot"
-                    + " join it by mistake.",
-            "From a continuous backup (see backup run), it restores any time or revision. It"
-                    + " then raises the revision by default, above that of all timelines.%n"
-        },
-        footer = {
-            "",
-            "One member:",
-            "  metastore snapshot restore backup.db --data-dir new",
-            "From the data directory of a stopped etcd member:",
-            "  metastore snapshot restore /var/lib/etcd --data-dir /var/lib/metastore",
-            "From a continuous backup, as it was just before a time:",
-            "  metastore backup restore s3://backups/prod --before 09:41:07 --data-dir new",
-            "The second of three members:",
-            "  metastore snapshot restore backup.db --data-dir new --name m2 \\",
-            "    --initial-cluster m1=http://h1:2380,m2=http://h2:2380,m3=http://h3:2380",
-            "For clients that watch, such as Kubernetes, so that they notice the rollback:",
-            "  metastore snapshot restore backup.db --data-dir new \\",
-            "    --bump-revision 1000000000 --mark-compacted"
-        })
-public final class SnapshotRestoreCommand implements Callable<Integer> {
-    private final ToolContext context;
-
-    @Spec private CommandSpec spec = CommandSpec.create();
-    @Mixin private RestoredMemberOptions member = new RestoredMemberOptions();
-    @Mixin private OutputOptions output = new OutputOptions();
-    @Mixin private ProgressOption progress = new ProgressOption();
-    @Mixin private LocationOptions location = new LocationOptions();
-    @Mixin private PointOptions point = new PointOptions();
-
-    @Parameters(
-            paramLabel = "FILE",
-            description =
-                    "The source: a snapshot file, s3://bucket/key, the location of a"
-                            + " continuous backup, or the data"
-                            + " directory of an etcd member. A snapshot from S3 is first"
-                            + " downloaded to the parent of the new data directory.")
-    private String place = "";
-
-    @Option(
-            names = "--data-dir",
-            paramLabel = "<dir>",
-            description = "The directory to create; it must be empty or not exist yet (NAME.etcd).")
-    private @Nullable Path directory;
-
-    @Option(
-            names = "--wal-dir",
-            paramLabel = "<dir>",
-            description =
-                    "The new member's --wal-dir; it must be empty or not exist yet. If it"
-                            + " contains the log of the etcd member that is converted, it is"
-                            + " taken for --source-wal-dir.")
-    private @Nullable Path walDirectory;
-
-    @Option(
-            names = "--source-wal-dir",
-            paramLabel = "<dir>",
-            description =
-                    "The etcd member's --wal-dir, if it had one. Only for restoring"
-                            + " from a data directory.")
-    private @Nullable Path sourceWalDirectory;
-
-    @Option(
-            names = "--skip-hash-check",
-            description =
-                    "Do not verify the SHA-256 checksum. Needed for a database file"
-                            + " copied from the data directory of a stopped etcd member, which"
-                            + " has no checksum.")
-    private boolean skipHashCheck;
-
-    @Option(
-            names = "--bump-revision",
-            paramLabel = "<n>",
-            description =
-                    "Increase the latest revision by this much after restoring; 0"
-                            + " leaves it unchanged. A continuous backup has a safe default.")
-    private long bumpRevision;
-
-    @Option(
-            names = "--mark-compacted",
-            description =
-                    "Mark all revisions up to the new latest one as compacted, so"
-                            + " that watchers start over. Required with --bump-revision.")
-    private boolean markCompacted;
-
-    @Option(
-            names = "--disable-auth",
-            description =
-                    "Disable authentication, for example because nobody knows root's password."
-                            + " Anyone can then read and write. Users and roles are kept.")
-    private boolean disableAuth;
-
-    @Option(
-            names = "--storage",
-            paramLabel = "<engine>",
-            defaultValue = "memory",
-            description =
-                    "Storage engine that the member will run with: memory or rocksdb"
-                            + " (memory). With rocksdb, the restore and the first start are"
-                            + " faster, and large values take half the space.")
-    private Storage storage = Storage.memory;
-
-    private @Nullable EtcdDirectory etcd;
-    private @Nullable ContinuousRestore continuous;
-
+public final class SnapshotRestoreCommand {
     /** The server's storage engines. */
-    enum Storage {
+    private enum Storage {
         memory,
         rocksdb
     }
 
-    public SnapshotRestoreCommand(ToolContext context) {
-        this.context = context;
+    private final ToolContext context;
+    private final Arguments flags;
+    private final RestoredMemberOptions member;
+    private final LocationOptions location;
+    private final PointOptions point;
+    private final String place;
+    private @Nullable Path walDirectory;
+    private @Nullable Path sourceWalDirectory;
+    private @Nullable EtcdDirectory etcd;
+    private @Nullable ContinuousRestore continuous;
+
+    private SnapshotRestoreCommand(Invocation call) {
+        context = call.context();
+        flags = call.arguments();
+        member = new RestoredMemberOptions(flags);
+        location = new LocationOptions(flags);
+        point = new PointOptions(flags);
+        place = flags.word(0);
+        walDirectory = flags.orNull("wal-dir", Path::of);
+        sourceWalDirectory = flags.orNull("source-wal-dir", Path::of);
     }
 
-    @Override
-    public Integer call() {
+    public static Command command() {
+        return Command.of(
+                        "restore",
+                        "<source>",
+                        "Creates the data directory for a member of a new cluster.",
+                        call -> new SnapshotRestoreCommand(call).run())
+                .explained(
+"""
+The source is a snapshot of MetaStore or of etcd 3.4 to 3.7, the location of a continuous backup, or the data directory of any stopped member of etcd 3.5 to 3.7, even one that was killed. It is not changed. A snapshot at s3://bucket/key is first downloaded to the parent of the new data directory.
+Run this command once for each new member, with the same source, --initial-cluster and token, but a different --name. The new cluster gets its own ID, so members of the old cluster cannot join it by mistake.
+From a continuous backup (see backup run), it restores any time or revision. It then raises the revision by default, above that of all timelines.""")
+                .with(
+                        Flag.text(
+                                "data-dir",
+                                "The directory to create; it must be empty or not exist yet (default: NAME.etcd)."),
+                        Flag.text(
+                                "wal-dir",
+                                "The new member's --wal-dir; it must be empty or not exist yet. If it contains the log of the etcd member that is converted, it is taken for --source-wal-dir."),
+                        Flag.text(
+                                "source-wal-dir",
+                                "The etcd member's --wal-dir, if it had one. Only for restoring from a data directory."),
+                        Flag.bool(
+                                "skip-hash-check",
+                                "Do not verify the SHA-256 checksum. Needed for a database file copied from the data directory of a stopped etcd member, which has no checksum."),
+                        Flag.integer(
+                                "bump-revision",
+                                0,
+                                "Increase the latest revision by this much after restoring; 0 leaves it unchanged. A continuous backup has a safe default."),
+                        Flag.bool(
+                                "mark-compacted",
+                                "Mark all revisions up to the new latest one as compacted, so that watchers start over. Required with --bump-revision."),
+                        Flag.bool(
+                                "disable-auth",
+                                "Disable authentication, for example because nobody knows root's password. Anyone can then read and write. Users and roles are kept."),
+                        Flag.choice(
+                                "storage",
+                                "memory",
+                                Storage.class,
+                                "Storage engine that the member will run with. With rocksdb, the restore and the first start are faster, and large values take half the space."))
+                .with(RestoredMemberOptions.FLAGS)
+                .with(PointOptions.FLAGS)
+                .with(BackupFlags.LOCATION)
+                .with(ToolContext.PROGRESS, Form.FLAG)
+                .examples(
+                        "# One member:",
+                        "snapshot restore backup.db --data-dir new",
+                        "# From the data directory of a stopped etcd member:",
+                        "snapshot restore /var/lib/etcd --data-dir /var/lib/metastore",
+                        "# From a continuous backup, as it was just before a time:",
+                        "backup restore s3://backups/prod --before 09:41:07 --data-dir new",
+                        "# The second of three members:",
+                        "snapshot restore backup.db --data-dir new --name m2 \\",
+                        "  --initial-cluster m1=http://h1:2380,m2=http://h2:2380,m3=http://h3:2380",
+                        "# For clients that watch, such as Kubernetes, so that they notice the rollback:",
+                        "snapshot restore backup.db --data-dir new --bump-revision 1000000000 --mark-compacted");
+    }
+
+    private int run() {
         NewMember created = member.member();
-        Path target = directory == null ? Path.of(created.name() + ".etcd") : directory;
+        Path target =
+                Path.of(
+                        flags.isGiven("data-dir")
+                                ? flags.text("data-dir")
+                                : created.name() + ".etcd");
         RestoreOptions options = options();
         if (sourceWalDirectory != null && !Files.isDirectory(Path.of(place))) {
             throw new ToolUsageException(
@@ -193,7 +154,7 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
 
     private RestoredState fromSnapshot(NewMember created, Path target, RestoreOptions options) {
         return SnapshotSource.read(
-                SnapshotPlace.of(place, location.s3),
+                SnapshotPlace.of(place, location),
                 "cannot make " + target,
                 snapshot -> {
                     assignWalDirectory(snapshot);
@@ -206,22 +167,25 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
         if (Files.isRegularFile(Path.of(place))) {
             MistakenFile.refuseAsSnapshot(Path.of(place), place);
         }
-        boolean given = spec.commandLine().getParseResult().hasMatchedOption("--bump-revision");
-        var restore =
-                new ContinuousRestore(
-                        context, point, given ? bumpRevision : null, created.peerUrls().size() > 1);
+        Long bump = flags.isGiven("bump-revision") ? flags.number("bump-revision") : null;
+        var restore = new ContinuousRestore(context, point, bump, created.peerUrls().size() > 1);
         continuous = restore;
         var fresh = fresh(created, target);
         try (var interrupted = new ExitHook(fresh::abandon)) {
             return location.use(
                     place,
                     (shelf, key) ->
-                            restore.run(Location.open(shelf, key), fresh, progress, disableAuth));
+                            restore.run(
+                                    Location.open(shelf, key), fresh, flags.isOn("disable-auth")));
         }
     }
 
     private RestoredDirectory fresh(NewMember created, Path target) {
-        return new RestoredDirectory(target, walDirectory, created, storage == Storage.rocksdb);
+        return new RestoredDirectory(
+                target,
+                walDirectory,
+                created,
+                Storage.valueOf(flags.text("storage")) == Storage.rocksdb);
     }
 
     /**
@@ -245,8 +209,9 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
             SnapshotPlace snapshot, RestoredDirectory directory, RestoreOptions options)
             throws IOException {
         try (var interrupted = new ExitHook(directory::abandon);
-                var shown = progress.begin(context, "")) {
-            return directory.create(room -> open(snapshot, room, shown), options, disableAuth);
+                var shown = context.progress("")) {
+            return directory.create(
+                    room -> open(snapshot, room, shown), options, flags.isOn("disable-auth"));
         }
     }
 
@@ -259,6 +224,8 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     }
 
     private RestoreOptions options() {
+        long bumpRevision = flags.number("bump-revision");
+        boolean markCompacted = flags.isOn("mark-compacted");
         if (bumpRevision < 0) {
             throw new ToolUsageException("--bump-revision must not be negative");
         }
@@ -268,7 +235,7 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
         if (bumpRevision == 0 && markCompacted) {
             throw new ToolUsageException("--mark-compacted requires --bump-revision");
         }
-        return new RestoreOptions(skipHashCheck, bumpRevision);
+        return new RestoreOptions(flags.isOn("skip-hash-check"), bumpRevision);
     }
 
     private void warnOfAlarms(List<AlarmType> alarms) {
@@ -286,7 +253,7 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
     }
 
     private void print(NewMember created, Path target, RestoredState restored) {
-        if (output.form() == OutputOptions.Form.json) {
+        if (Form.of(flags) == Form.json) {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("dataDir", target.toString());
             if (walDirectory != null) {
@@ -334,7 +301,10 @@ public final class SnapshotRestoreCommand implements Callable<Integer> {
                         "Next:%n%s%n"
                                 .formatted(
                                         member.serverCommand(
-                                                created, target, walDirectory, storage.name())));
+                                                created,
+                                                target,
+                                                walDirectory,
+                                                flags.text("storage"))));
     }
 
     /**

@@ -4,14 +4,19 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
-import io.metastore.cli.tool.OutputOptions;
-import io.metastore.cli.tool.ProgressOption;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.connection.Connection;
+import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.transfer.ReceivedSnapshot;
 import io.metastore.cli.tool.transfer.SnapshotTarget;
@@ -22,55 +27,51 @@ import java.io.IOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Saves a snapshot of a running cluster to a file or to S3. */
-@Command(
-        name = "save",
-        description = {
-            "Saves a snapshot of a running MetaStore or etcd cluster to a file or to S3.",
-            "The member keeps serving requests. The file gets its name only"
-                    + " after it is complete, verified and synced to disk. A snapshot"
-                    + " for S3 is streamed and needs no local disk space.%n"
-        },
-        footer = {
-            "",
-            "Save a backup with a timestamp in its name:",
-            "  metastore snapshot save backup-$(date +%%Y%%m%%d-%%H%%M%%S).db",
-            "Save to S3, with the same credentials as the AWS CLI (AWS_ACCESS_KEY_ID and so on):",
-            "  metastore snapshot save s3://bucket/backup.db --s3-endpoint https://s3.example.com",
-            "Next:",
-            "  metastore snapshot status FILE     shows what it contains",
-            "  metastore snapshot restore FILE    creates a new cluster from it"
-        })
-public final class SnapshotSaveCommand implements Callable<Integer> {
+public final class SnapshotSaveCommand {
     private final ToolContext context;
+    private final Arguments flags;
+    private final LocationOptions location;
+    private final String place;
 
-    @Mixin private ConnectionOptions connection = new ConnectionOptions();
-    @Mixin private OutputOptions output = new OutputOptions();
-    @Mixin private ProgressOption progress = new ProgressOption();
-    @Mixin private LocationOptions location = new LocationOptions();
-
-    @Parameters(paramLabel = "FILE", description = "Destination: a file or s3://bucket/key.")
-    private String place = "";
-
-    @Option(names = "--force", description = "Overwrite an existing file.")
-    private boolean force;
-
-    public SnapshotSaveCommand(ToolContext context) {
-        this.context = context;
+    private SnapshotSaveCommand(Invocation call) {
+        context = call.context();
+        flags = call.arguments();
+        location = new LocationOptions(flags);
+        place = flags.word(0);
     }
 
-    @Override
-    public Integer call() {
+    public static Command command() {
+        return Command.of(
+                        "save",
+                        "<file>",
+                        "Saves a snapshot of a running MetaStore or etcd cluster to a file or to S3.",
+                        call -> new SnapshotSaveCommand(call).run())
+                .explained(
+                        "The member keeps serving requests. The file gets its name only after it is complete, verified and synced to disk. A snapshot for s3://bucket/key is streamed and needs no local disk space.")
+                .with(
+                        Flag.bool("force", "Overwrite an existing file."),
+                        ToolContext.PROGRESS,
+                        Form.FLAG)
+                .with(BackupFlags.LOCATION)
+                .with(ConnectionFlags.OF_TOOLS)
+                .examples(
+                        "# With a timestamp in its name:",
+                        "snapshot save backup-$(date +%Y%m%d-%H%M%S).db",
+                        "# To S3, with the same credentials as the AWS CLI (AWS_ACCESS_KEY_ID and so on):",
+                        "snapshot save s3://bucket/backup.db --s3-endpoint https://s3.example.com",
+                        "# See what it contains, and create a new cluster from it:",
+                        "snapshot status backup.db",
+                        "snapshot restore backup.db");
+    }
+
+    private int run() {
+        var connection = ConnectionOptions.of(flags);
         Endpoint endpoint = connection.single("a snapshot is of");
-        try (SnapshotPlace target = SnapshotPlace.of(place, location.s3);
+        try (SnapshotPlace target = SnapshotPlace.of(place, location);
                 Connection member = connection.connect(endpoint)) {
-            if (target.isTaken(force)) {
+            if (target.isTaken(flags.isOn("force"))) {
                 throw new ToolFailure(
                         place
                                 + " already exists; choose another name or use --force to overwrite"
@@ -97,7 +98,7 @@ public final class SnapshotSaveCommand implements Callable<Integer> {
                         key == null
                                 ? target.write(totalBytes)
                                 : new EncryptingTarget(target.write(totalBytes), key);
-                var shown = progress.begin(context, "")) {
+                var shown = context.progress("")) {
             while (!part.getBlob().isEmpty()) {
                 writer.write(part.getBlob().asReadOnlyByteBuffer());
                 received.add(part);
@@ -121,7 +122,7 @@ public final class SnapshotSaveCommand implements Callable<Integer> {
     }
 
     private void print(ReceivedSnapshot received) {
-        if (output.form() == OutputOptions.Form.json) {
+        if (Form.of(flags) == Form.json) {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("path", place);
             fields.put("totalSize", received.bytes());

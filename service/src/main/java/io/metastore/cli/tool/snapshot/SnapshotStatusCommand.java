@@ -2,11 +2,15 @@ package io.metastore.cli.tool.snapshot;
 
 import io.metastore.backup.BackupReader;
 import io.metastore.backup.BackupStatus;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
+import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
-import io.metastore.cli.tool.OutputOptions;
-import io.metastore.cli.tool.ProgressOption;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.disk.DirectoryTree;
@@ -16,50 +20,47 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** Shows what a snapshot contains. */
-@Command(
-        name = "status",
-        description = {
-            "Shows what a snapshot of MetaStore or etcd 3.4 to 3.7 contains.",
-            "Reads the whole snapshot and verifies its SHA-256 checksum. The"
-                    + " printed hash covers every key and value and equals the one that"
-                    + " etcdutl prints. A snapshot in S3 is downloaded first.%n"
-        },
-        footer = {"", "Example:", "  metastore snapshot status backup.db -w table"})
-public final class SnapshotStatusCommand implements Callable<Integer> {
+public final class SnapshotStatusCommand {
     private final ToolContext context;
+    private final Form form;
+    private final LocationOptions location;
+    private final String place;
+    private final Path temporary;
 
-    @Mixin private OutputOptions output = new OutputOptions();
-
-    @Mixin private ProgressOption progress = new ProgressOption();
-    @Mixin private LocationOptions location = new LocationOptions();
-
-    @Parameters(paramLabel = "FILE", description = "The snapshot: a file or s3://bucket/key.")
-    private String place = "";
-
-    @Option(
-            names = "--temp-dir",
-            paramLabel = "<dir>",
-            defaultValue = "${sys:java.io.tmpdir}",
-            description =
-                    "Directory for the temporary copy of a snapshot that is in S3 or encrypted (${DEFAULT-VALUE}).")
-    private Path temporary = Path.of("");
-
-    public SnapshotStatusCommand(ToolContext context) {
-        this.context = context;
+    private SnapshotStatusCommand(Invocation call) {
+        Arguments flags = call.arguments();
+        context = call.context();
+        form = Form.of(flags);
+        location = new LocationOptions(flags);
+        place = flags.word(0);
+        temporary = Path.of(flags.text("temp-dir"));
     }
 
-    @Override
-    public Integer call() {
+    public static Command command() {
+        return Command.of(
+                        "status",
+                        "<file>",
+                        "Shows what a snapshot of MetaStore or etcd 3.4 to 3.7 contains.",
+                        call -> new SnapshotStatusCommand(call).run())
+                .explained(
+                        "Reads the whole snapshot and verifies its SHA-256 checksum. The printed hash covers every key and value and equals the one that etcdutl prints. A snapshot at s3://bucket/key is downloaded first.")
+                .with(
+                        Flag.text(
+                                "temp-dir",
+                                System.getProperty("java.io.tmpdir"),
+                                "Directory for the temporary copy of a snapshot that is in S3 or encrypted."),
+                        ToolContext.PROGRESS,
+                        Form.FLAG)
+                .with(BackupFlags.LOCATION)
+                .examples("snapshot status backup.db -w table");
+    }
+
+    private int run() {
         BackupStatus status =
                 SnapshotSource.read(
-                        SnapshotPlace.of(place, location.s3),
+                        SnapshotPlace.of(place, location),
                         "cannot write to " + temporary,
                         this::status);
         context.console().print(text(status));
@@ -69,7 +70,7 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
     private BackupStatus status(SnapshotPlace snapshot) throws IOException {
         Path room = Files.createTempDirectory(temporary, "metastore-snapshot");
         try (var interrupted = new ExitHook(() -> DirectoryTree.delete(room));
-                var shown = progress.begin(context, "");
+                var shown = context.progress("");
                 BackupReader reader = snapshot.open(room, location.key(), shown)) {
             // A database copied from a data directory has no checksum, which is not an error.
             if (reader.hasHash()) {
@@ -84,7 +85,7 @@ public final class SnapshotStatusCommand implements Callable<Integer> {
     private String text(BackupStatus status) {
         String hash = Long.toHexString(status.hash());
         String size = ByteSize.text(status.totalBytes());
-        return switch (output.form()) {
+        return switch (form) {
             case json -> JsonText.line(json(status));
             case table -> {
                 var table =

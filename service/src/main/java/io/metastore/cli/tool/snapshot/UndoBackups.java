@@ -13,11 +13,8 @@ import io.metastore.cli.etcdctl.undo.LatestChanges;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Terminal;
-import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.ProgressOption;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
-import io.metastore.cli.tool.Tools;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.LocationException;
@@ -30,47 +27,30 @@ import io.metastore.feed.Changes;
 import io.metastore.feed.SegmentHeader;
 import io.metastore.text.Times;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Iterator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
-import picocli.CommandLine;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
-/** The continuous backup of {@code undo}. Used once. */
+/** The continuous backup of {@code undo}. */
 public final class UndoBackups implements Backups {
     /** With the default limit and interval, about three hours. */
     private static final int SEGMENTS_PER_ROW = 200;
 
-    @Mixin private LocationOptions options = new LocationOptions();
-    @Mixin private PointOptions wanted = new PointOptions();
-    @Mixin private ProgressOption progress = new ProgressOption();
-    @Mixin private WorkOption work = new WorkOption();
-
-    @Option(names = "--backup")
-    private String location = "";
-
     @FunctionalInterface
     private interface Use {
-        int of(Catalog catalog, ToolContext context) throws IOException;
+        int of(Catalog catalog) throws IOException;
     }
 
-    private int use(Invocation call, Use use) {
-        var err = new PrintWriter(call.terminal().err(), true, StandardCharsets.UTF_8);
-        ToolContext context = ToolContext.of(new Console(err, err));
-        var flags = new CommandLine(this).setExpandAtFiles(false);
-        Tools.prepare(flags, call.terminal().environment());
+    private static int use(Invocation call, Use use) {
         try {
-            flags.parseArgs(call.arguments().given(FLAGS).toArray(String[]::new));
-            return options.use(
-                    location,
-                    (shelf, key) -> use.of(Catalog.read(Location.open(shelf, key)), context));
-        } catch (CommandLine.ParameterException | ToolFailure e) {
+            return new LocationOptions(call.arguments())
+                    .use(
+                            call.arguments().text("backup"),
+                            (shelf, key) -> use.of(Catalog.read(Location.open(shelf, key))));
+        } catch (ToolFailure e) {
             throw new CommandFailure(ExitCodes.ERROR, String.valueOf(e.getMessage()));
         }
     }
@@ -80,7 +60,7 @@ public final class UndoBackups implements Backups {
         var unused =
                 use(
                         call,
-                        (catalog, context) -> {
+                        catalog -> {
                             read(
                                     call,
                                     catalog,
@@ -111,6 +91,7 @@ public final class UndoBackups implements Backups {
                             .formatted(end, upTo));
         }
         long second = 0;
+        String reason = "where it begins";
         for (long number = newest.getNumber();
                 number >= catalog.oldest() && left > 0 && !list.isFull();
                 number--) {
@@ -122,6 +103,7 @@ public final class UndoBackups implements Backups {
                 continue;
             }
             if (segment.header().getTimeline() != newest.getTimeline()) {
+                reason = "where its timeline begins; --timeline chooses an earlier one";
                 break;
             }
             second = add(segment, second, wanted, list);
@@ -134,9 +116,7 @@ public final class UndoBackups implements Backups {
                             .formatted(
                                     Times.show(
                                             Instant.ofEpochSecond(second), ZoneId.systemDefault()),
-                                    left == 0
-                                            ? "and a higher --limit reads further"
-                                            : "where it begins"));
+                                    left == 0 ? "and a higher --limit reads further" : reason));
         }
     }
 
@@ -169,10 +149,11 @@ public final class UndoBackups implements Backups {
             ByteString prefix,
             Point point,
             ToIntFunction<Supplier<Iterator<KeyValue>>> use) {
-        wanted.use(point);
+        var wanted = new PointOptions(point, call.arguments().number("timeline"));
+        ToolContext context = call.context();
         return use(
                 call,
-                (catalog, context) -> {
+                catalog -> {
                     RestorePoint found = wanted.find(catalog, context.console());
                     if (found.next() != null && found.next().getRevision() > found.revision()) {
                         call.terminal()
@@ -193,8 +174,8 @@ public final class UndoBackups implements Backups {
                                 .alert(
                                         "The backup is of another cluster, or of this one before it was restored.");
                     }
-                    try (WorkDirectory room = work.open();
-                            var shown = new ReplayProgress(progress, context)) {
+                    try (WorkDirectory room = WorkOption.open(call.arguments());
+                            var shown = new ReplayProgress(context)) {
                         return new Replay(catalog, found, room.path(), shown.watchers())
                                 .withKeys(
                                         keys -> {

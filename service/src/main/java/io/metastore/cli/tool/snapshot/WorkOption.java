@@ -1,22 +1,19 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.continuous.WorkDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 
 /** Where a command keeps its temporary files. */
 public final class WorkOption {
-    @Option(
-            names = "--work-dir",
-            paramLabel = "<dir>",
-            description =
-                    "Directory for temporary files. They are as large as the store, and not"
-                            + " encrypted (default: TMPDIR or /tmp).")
-    private @Nullable Path parent;
+    private WorkOption() {}
 
-    public WorkDirectory open() throws IOException {
+    /** Obeys {@link BackupFlags#WORK_DIR}. */
+    public static WorkDirectory open(Arguments arguments) throws IOException {
+        Path parent = arguments.orNull("work-dir", Path::of);
+
         String usual = System.getenv().getOrDefault("TMPDIR", "");
         return new WorkDirectory(
                 parent != null

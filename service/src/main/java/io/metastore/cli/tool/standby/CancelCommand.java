@@ -2,8 +2,11 @@ package io.metastore.cli.tool.standby;
 
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
-import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
@@ -14,32 +17,25 @@ import io.metastore.copy.follower.FirstCopy;
 import io.metastore.copy.follower.ImportSender;
 import io.metastore.text.Reasons;
 import java.io.IOException;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code standby cancel}. */
-@Command(
-        name = "cancel",
-        description = {
-            "Ends a first copy that is not finished. The cluster is empty then, and takes writes again.",
-            "It keeps its own users. To copy another source, just run standby follow instead.%n"
-        },
-        footer = {"", "  metastore standby cancel --endpoints new:2379"})
-final class CancelCommand implements Callable<Integer> {
-    private final ToolContext context;
+final class CancelCommand {
+    private CancelCommand() {}
 
-    @Mixin private ConnectionOptions cluster = new ConnectionOptions();
-    @Mixin private WorkOption work = new WorkOption();
-
-    CancelCommand(ToolContext context) {
-        this.context = context;
+    static Command command() {
+        return Command.of(
+                        "cancel", "", "Ends a first copy that is not finished.", CancelCommand::run)
+                .explained(
+                        "The cluster is empty then, and takes writes again. It keeps its own users. To copy another source, just run standby follow instead.")
+                .with(BackupFlags.WORK_DIR)
+                .examples("standby cancel --endpoints new:2379");
     }
 
-    @Override
-    public Integer call() {
-        try (Site site = Members.site(cluster);
-                WorkDirectory directory = work.open()) {
+    private static int run(Invocation call) {
+        Arguments flags = call.arguments();
+
+        try (Site site = Members.site(ConnectionOptions.of(flags));
+                WorkDirectory directory = WorkOption.open(flags)) {
             StandbyStatusResponse seen = site.status();
             if (seen.getState().getMode() == Mode.PRIMARY) {
                 throw new ToolFailure(site + " is a primary, and loads nothing");
@@ -50,8 +46,7 @@ final class CancelCommand implements Callable<Integer> {
                                 + " has finished its first copy. To make it a primary, use standby switch or standby promote");
             }
             FirstCopy.cancel(site, seen, directory.path());
-            context.console()
-                    .print("%s is an empty primary, with its own users.\n".formatted(site));
+            call.console().print("%s is an empty primary, with its own users.\n".formatted(site));
             return ExitCode.OK;
         } catch (ImportSender.Displaced e) {
             throw new ToolFailure("a follower has taken over; stop it, and try again", e);

@@ -1,12 +1,15 @@
 package io.metastore.cli.tool.standby;
 
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
-import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.agent.AgentOptions;
 import io.metastore.cli.tool.agent.StatusServer;
-import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.Location;
@@ -19,58 +22,50 @@ import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Runs the follower of a standby. */
-@Command(
-        name = "follow",
-        description = {
-            "Keeps an empty MetaStore cluster equal to a running MetaStore or etcd, until it is promoted.",
-            "The standby gets the same revisions, leases, users and roles. The source is not changed. Of several followers, one imports and the others stand by.%n"
-        },
-        footer = {
-            "",
-            "  metastore standby follow --from old:2379 --endpoints new:2379",
-            "Next:",
-            "  metastore standby status --endpoints new:2379",
-            "  metastore standby switch --from old:2379 --endpoints new:2379",
-            "Exits with 0 after a promotion, and with 3 if revisions are missing for good."
-        })
-final class FollowCommand implements Callable<Integer> {
+final class FollowCommand {
     /** The exit code when a standby cannot go on, or does not keep up. */
     static final int BROKEN = 3;
 
-    private final ToolContext context;
+    private FollowCommand() {}
 
-    @Mixin private SourceOptions source = new SourceOptions();
-    @Mixin private ConnectionOptions target = new ConnectionOptions();
-    @Mixin private LocationOptions location = new LocationOptions();
-    @Mixin private AgentOptions running = new AgentOptions();
-    @Mixin private WorkOption work = new WorkOption();
-
-    @Option(
-            names = "--backup",
-            paramLabel = "<location>",
-            description = "A continuous backup of the source, for revisions that it has compacted.")
-    private String backup = "";
-
-    FollowCommand(ToolContext context) {
-        this.context = context;
+    static Command command() {
+        return Command.of(
+                        "follow",
+                        "",
+                        "Keeps an empty MetaStore cluster equal to a running MetaStore or etcd.",
+                        FollowCommand::run)
+                .explained(
+"""
+The standby gets the same revisions, leases, users and roles. The source is not changed. Of several followers, one imports and the others stand by.
+Exits with 0 after a promotion, and with 3 if revisions are missing for good.""")
+                .with(SourceOptions.FLAGS)
+                .with(
+                        Flag.text(
+                                "backup",
+                                "A continuous backup of the source, for revisions that it has compacted."))
+                .with(BackupFlags.LOCATION)
+                .with(AgentOptions.FLAGS)
+                .examples(
+                        "standby follow --from old:2379 --endpoints new:2379",
+                        "# Next:",
+                        "standby status --endpoints new:2379",
+                        "standby switch --from old:2379 --endpoints new:2379");
     }
 
-    @Override
-    public Integer call() {
+    private static int run(Invocation call) {
+        Arguments flags = call.arguments();
+        var running = new AgentOptions(flags);
+
         long spoolBytes = running.spoolBytes();
-        try (Sites sites = Sites.of(source, target);
-                var opened = new OpenedBackup();
-                WorkDirectory directory = work.open();
+        try (Sites sites = Sites.of(flags);
+                var opened = new OpenedBackup(flags);
+                WorkDirectory directory = WorkOption.open(flags);
                 var unused = new ExitHook(directory::close)) {
-            AgentLog log = AgentOptions.log(sites.source(), context.console());
+            AgentLog log = AgentOptions.log(sites.source(), call.console());
             var status = new FollowerStatus(sites.source().host(), log, spoolBytes);
             try (StatusServer unusedServer = running.serve(status, log)) {
                 opened.check(log);
@@ -87,8 +82,14 @@ final class FollowCommand implements Callable<Integer> {
     }
 
     /** The location of {@code --backup}. */
-    private final class OpenedBackup implements Follower.Backup, AutoCloseable {
-        private final @Nullable Shelf shelf = backup.isEmpty() ? null : location.shelf(backup);
+    private static final class OpenedBackup implements Follower.Backup, AutoCloseable {
+        private final LocationOptions location;
+        private final @Nullable Shelf shelf;
+
+        OpenedBackup(Arguments flags) {
+            location = new LocationOptions(flags);
+            shelf = flags.text("backup").isEmpty() ? null : location.shelf(flags.text("backup"));
+        }
 
         /** A wrong key should show now, but a location that is away must not stop the follower. */
         void check(AgentLog log) {

@@ -10,13 +10,16 @@ import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.transfer.FileCommands;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
 import io.metastore.cli.output.GoJson;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
-import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.copy.Site;
 import io.metastore.copy.feed.PastEvents;
 import io.metastore.copy.follower.Promotions;
@@ -25,57 +28,53 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Exports what a forced promotion has left behind. */
-@Command(
-        name = "lost",
-        description = {
-            "Prints the keys that the old primary (--from) wrote after the last revision that reached its successor (--endpoints).",
-            "The lines are those of export. The old primary needs no majority, and is not changed.%n"
-        },
-        footer = {
-            "",
-            "  metastore standby lost --from old:2379 --endpoints new:2379 > lost.json",
-            "Remove the lines whose keys the new primary has changed since, and write the others:",
-            "  metastore import --overwrite --endpoints new:2379 < lost.json"
-        })
-final class LostCommand implements Callable<Integer> {
+final class LostCommand {
     private static final int PAGE_KEYS = 2000;
 
     private final ToolContext context;
-
-    @Mixin private SourceOptions source = new SourceOptions();
-    @Mixin private ConnectionOptions target = new ConnectionOptions();
-
-    @Option(
-            names = "--events",
-            description =
-                    "Print every change of a key with its revision, deletions too. Needs the history.")
-    private boolean events;
-
-    @Option(
-            names = "--after-revision",
-            paramLabel = "<n>",
-            description = "The last revision that both have. Then the new primary is not asked.")
-    private long after;
-
+    private final Arguments flags;
+    private final boolean events;
+    private final long after;
     private long keys;
     private long deletions;
 
-    LostCommand(ToolContext context) {
-        this.context = context;
+    private LostCommand(Invocation call) {
+        context = call.context();
+        flags = call.arguments();
+        events = flags.isOn("events");
+        after = flags.number("after-revision");
     }
 
-    @Override
-    public Integer call() {
+    static Command command() {
+        return Command.of(
+                        "lost",
+                        "",
+                        "Prints the keys that an old primary has and its successor lacks.",
+                        call -> new LostCommand(call).run())
+                .explained(
+                        "These are the keys that --from wrote after the last revision that reached --endpoints. The lines are those of export. The old primary needs no majority, and is not changed.")
+                .with(
+                        Flag.bool(
+                                "events",
+                                "Print every change of a key with its revision, deletions too. Needs the history."),
+                        Flag.integer(
+                                "after-revision",
+                                0,
+                                "The last revision that both have. Then the new primary is not asked."))
+                .with(SourceOptions.FLAGS)
+                .examples(
+                        "standby lost --from old:2379 --endpoints new:2379 > lost.json",
+                        "# Remove the lines whose keys the new primary has changed since, and write the others:",
+                        "import --overwrite --endpoints new:2379 < lost.json");
+    }
+
+    private int run() {
         if (after < 0) {
             throw new ToolUsageException("--after-revision must be positive");
         }
-        try (Sites sites = Sites.of(source, target)) {
+        try (Sites sites = Sites.of(flags)) {
             Site old = sites.source();
             ResponseHeader now = old.memberStatus().getHeader();
             long common = after > 0 ? after : promotedAt(sites, now.getClusterId());

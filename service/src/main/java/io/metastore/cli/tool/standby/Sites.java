@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.standby;
 
+import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.connection.MemberDialer;
@@ -12,9 +13,10 @@ import java.util.List;
  * @param from the flags of the source
  */
 record Sites(Site source, Site target, ConnectionOptions from) implements AutoCloseable {
-    static Sites of(SourceOptions options, ConnectionOptions given) {
-        ConnectionOptions from = options.with(given);
-        ConnectionOptions to = options.target(given);
+    static Sites of(Arguments flags) {
+        ConnectionOptions given = ConnectionOptions.of(flags);
+        ConnectionOptions from = SourceOptions.source(flags, given);
+        ConnectionOptions to = SourceOptions.target(flags, given);
         // A standby has the users of its primary, from the first copy on.
         return new Sites(
                 Members.site(new MemberDialer(List.of(from), "--from-")),

@@ -1,112 +1,75 @@
 package io.metastore.cli.tool.standby;
 
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import java.util.List;
-import java.util.Map;
-import picocli.CommandLine.Option;
 
 /** Options for connecting to the cluster that the data comes from. */
 final class SourceOptions {
-    @Option(
-            names = "--from",
-            split = ",",
-            paramLabel = "<url>",
-            required = true,
-            description =
-                    "Client URLs of the source, MetaStore or etcd, separated by commas; or a context.")
-    private List<Endpoint> endpoints = List.of();
+    static final List<Flag> FLAGS =
+            List.of(
+                    Flag.of(
+                                    Flag.Kind.LIST,
+                                    "from",
+                                    "Client URLs of the source, MetaStore or etcd, separated by commas; or a context.")
+                            .mandatory(),
+                    Flag.text("from-cacert", "Like --cacert, for the source."),
+                    Flag.text("from-cert", "Like --cert, for the source."),
+                    Flag.text("from-key", "Private key of --from-cert."),
+                    Flag.bool(
+                            "from-insecure-skip-tls-verify",
+                            "Use TLS, but do not verify the source. Only for tests."),
+                    Flag.text(
+                                    "from-user",
+                                    "User of the source, with the role root. Also used at a target that rejects --user.")
+                            .orFrom("METASTORE_FROM_USER"),
+                    Flag.text(
+                                    "from-password",
+                                    "Password of --from-user. The variable keeps it out of the process list.")
+                            .orFrom("METASTORE_FROM_PASSWORD"),
+                    Flag.text("from-password-file", "Like --password-file, for the source.")
+                            .orFrom("METASTORE_FROM_PASSWORD_FILE"),
+                    Flag.of(
+                            Flag.Kind.LIST,
+                            "to",
+                            "Client URLs of the other cluster, in place of --endpoints."));
 
-    @Option(
-            names = "--from-cacert",
-            paramLabel = "<file>",
-            description = "Like --cacert, for the source.")
-    private String authorities = "";
-
-    @Option(
-            names = "--from-cert",
-            paramLabel = "<file>",
-            description = "Like --cert, for the source.")
-    private String certificate = "";
-
-    @Option(
-            names = "--from-key",
-            paramLabel = "<file>",
-            description = "Private key of --from-cert.")
-    private String key = "";
-
-    @Option(
-            names = "--from-insecure-skip-tls-verify",
-            description = "Use TLS, but do not verify the source. Only for tests.")
-    private boolean anyServer;
-
-    @Option(
-            names = "--from-user",
-            paramLabel = "<name>[:<password>]",
-            description =
-                    "User of the source, with the role root. Also used at a target that rejects --user.")
-    private String user = "";
-
-    @Option(
-            names = "--from-password",
-            paramLabel = "<password>",
-            description =
-                    "Password of --from-user. METASTORE_FROM_PASSWORD keeps it out of the process list.")
-    private String password = "";
-
-    @Option(
-            names = "--from-password-file",
-            paramLabel = "<file>",
-            description =
-                    "Like --password-file, for the source. Also METASTORE_FROM_PASSWORD_FILE.")
-    private String passwordFile = "";
-
-    @Option(
-            names = "--to",
-            split = ",",
-            paramLabel = "<url>",
-            description = "Client URLs of the other cluster, in place of --endpoints.")
-    private List<Endpoint> others = List.of();
+    private SourceOptions() {}
 
     /** The options of the other cluster. */
-    ConnectionOptions target(ConnectionOptions given) {
+    static ConnectionOptions target(Arguments flags, ConnectionOptions given) {
+        List<Endpoint> others = flags.list("to", Endpoint::parse);
         return others.isEmpty() ? given : given.at(others);
     }
 
     /** The options of the source, with the timeouts of the target. */
-    ConnectionOptions with(ConnectionOptions target) {
+    static ConnectionOptions source(Arguments given, ConnectionOptions target) {
+        // The operator sets both variables, because older programs know only the password.
+        boolean replaced =
+                !given.isGiven("from-password")
+                        && !given.isGiven("from-password-file")
+                        && !given.text("from-password-file").isEmpty();
+        Arguments flags = replaced ? given.with("from-password", "") : given;
+        List<Endpoint> endpoints = flags.list("from", Endpoint::parse);
         if (endpoints.isEmpty()) {
             throw new ToolUsageException("--from is empty; name at least one member");
         }
-        if (certificate.isEmpty() != key.isEmpty()) {
+        if (flags.text("from-cert").isEmpty() != flags.text("from-key").isEmpty()) {
             throw new ToolUsageException("--from-cert and --from-key must be used together");
         }
+        String user = flags.text("from-user");
         if (!user.isEmpty()
-                && password.isEmpty()
-                && passwordFile.isEmpty()
-                && !user.contains(":")) {
+                && !user.contains(":")
+                && flags.text("from-password").isEmpty()
+                && flags.text("from-password-file").isEmpty()) {
             throw new ToolUsageException(
                     "--from-user needs a password; set METASTORE_FROM_PASSWORD, or use --from-password-file");
         }
-        Map<String, String> flags =
-                Map.of(
-                        "cacert",
-                        authorities,
-                        "cert",
-                        certificate,
-                        "key",
-                        key,
-                        "insecure-skip-tls-verify",
-                        String.valueOf(anyServer),
-                        "insecure-transport",
-                        "true",
-                        "user",
-                        user,
-                        "password",
-                        password,
-                        "password-file",
-                        passwordFile);
-        return target.forOther(endpoints, name -> flags.getOrDefault(name, ""));
+        return target.forOther(
+                endpoints,
+                name -> name.equals("insecure-transport") ? "true" : flags.text("from-" + name));
     }
 }

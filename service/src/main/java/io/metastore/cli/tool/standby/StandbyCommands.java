@@ -1,231 +1,87 @@
 package io.metastore.cli.tool.standby;
 
-import io.metastore.api.admin.ChangeModeRequest.Action;
-import io.metastore.api.admin.StandbyState;
-import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
-import io.metastore.cli.tool.CommandGroup;
-import io.metastore.cli.tool.Endpoint;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
 import io.metastore.cli.tool.ExitCode;
-import io.metastore.cli.tool.OutputOptions;
+import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.TextTable;
-import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
-import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.Members;
+import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
-import io.metastore.copy.Site;
 import io.metastore.text.ControlCharacters;
-import io.metastore.text.ExplainedFailure;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import picocli.CommandLine;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
-/** The group {@code standby}, and those of its commands that need only the standby. */
+/** The group {@code standby}, and its command {@code status}. */
 public final class StandbyCommands {
     private StandbyCommands() {}
 
-    public static CommandLine tree(ToolContext context) {
-        return CommandGroup.of(
-                        context,
+    public static Command command() {
+        return Command.group(
                         "standby",
-                        "Keeps a second cluster equal to MetaStore or etcd, and switches over to it.")
-                .addSubcommand(new FollowCommand(context))
-                .addSubcommand(new Show(context))
-                .addSubcommand(new SwitchCommand(context))
-                .addSubcommand(new Promote(context))
-                .addSubcommand(new LostCommand(context))
-                .addSubcommand(new CancelCommand(context));
+                        "Keeps a second cluster equal to MetaStore or etcd, and switches over to it.",
+                        FollowCommand.command(),
+                        Command.of(
+                                        "status",
+                                        "",
+                                        "Shows whether a cluster is a primary or a standby, and how far it is behind.",
+                                        StandbyCommands::status)
+                                .explained(
+                                        "The exit code is 3 if a standby is more than 10 s behind, or cannot follow any more.")
+                                .with(Form.FLAG),
+                        SwitchCommand.command(),
+                        PromoteCommand.command(),
+                        LostCommand.command(),
+                        CancelCommand.command())
+                .with(ConnectionFlags.OF_TOOLS);
     }
 
-    @Command(
-            name = "status",
-            description = {
-                "Shows whether a cluster is a primary or a standby, and how far it is behind.",
-                "The exit code is 3 if a standby is more than 10 s behind, or cannot follow any more.%n"
-            })
-    private static final class Show implements Callable<Integer> {
-        private final ToolContext context;
+    /** What a command does that waits for a cluster. */
+    @FunctionalInterface
+    interface Waiting {
+        int run(Invocation call) throws InterruptedException;
+    }
 
-        @Mixin private ConnectionOptions cluster = new ConnectionOptions();
-        @Mixin private OutputOptions output = new OutputOptions();
-
-        Show(ToolContext context) {
-            this.context = context;
-        }
-
-        @Override
-        public Integer call() {
-            try (var site = Members.site(cluster)) {
-                StandbyStatusResponse status = site.status();
-                context.console().print(text(status));
-                return StandbyText.keepsUp(status) ? ExitCode.OK : FollowCommand.BROKEN;
+    static Command.Action waiting(Waiting action) {
+        return call -> {
+            try {
+                return action.run(call);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new ToolFailure("interrupted", e);
             }
-        }
+        };
+    }
 
-        private String text(StandbyStatusResponse status) {
-            Map<String, String> facts = StandbyText.facts(status);
-            return switch (output.form()) {
-                case json -> StandbyText.json(status);
-                case table ->
-                        TextTable.of(
-                                List.of(List.copyOf(facts.keySet()), List.copyOf(facts.values())),
-                                false);
-                case simple ->
-                        facts.entrySet().stream()
-                                .map(
-                                        fact ->
-                                                "%-9s %s\n"
-                                                        .formatted(
-                                                                fact.getKey() + ":",
-                                                                ControlCharacters.escaped(
-                                                                        fact.getValue())))
-                                .collect(Collectors.joining());
-            };
+    private static int status(Invocation call) {
+        try (var site = Members.site(ConnectionOptions.of(call.arguments()))) {
+            StandbyStatusResponse status = site.status();
+            call.console().print(text(status, Form.of(call.arguments())));
+            return StandbyText.keepsUp(status) ? ExitCode.OK : FollowCommand.BROKEN;
         }
     }
 
-    @Command(
-            name = "promote",
-            description = {
-                "Makes a standby the primary, because the site of its primary is gone.",
-                "Changes that have not arrived are lost. The revision jumps ahead and is compacted, so clients read everything again. While the primary runs, use standby switch.%n"
-            })
-    private static final class Promote implements Callable<Integer> {
-        /** A standby that had data a moment ago needs some seconds to know that no more comes. */
-        private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
-
-        private final ToolContext context;
-
-        @Mixin private ConnectionOptions cluster = new ConnectionOptions();
-
-        @Option(
-                names = "--accept-data-loss",
-                description = "Required: the last changes of the primary may be lost.")
-        private boolean accepted;
-
-        @Option(
-                names = "--allow-two-primaries",
-                description = "Promote although the primary still responds, as in a drill.")
-        private boolean twoPrimaries;
-
-        @Option(
-                names = "--from",
-                split = ",",
-                paramLabel = "ENDPOINT",
-                description =
-                        "More addresses at which the primary must not respond, beside those that the standby knows.")
-        private List<String> from = new ArrayList<>();
-
-        Promote(ToolContext context) {
-            this.context = context;
-        }
-
-        @Override
-        public Integer call() throws InterruptedException {
-            if (!accepted) {
-                throw new ToolUsageException(
-                        "promote loses the changes that have not arrived, and cannot stop the old primary. Add --accept-data-loss, or use standby switch while the primary runs");
-            }
-            try (var site = Members.site(cluster)) {
-                StandbyStatusResponse before = silent(site);
-                if (before.getState().getMode() == Mode.PRIMARY) {
-                    context.console().print(site + " is a primary already.\n");
-                    return ExitCode.OK;
-                }
-                if (before.getState().getMode() == Mode.LOADING) {
-                    throw new ToolFailure(
-                            "the cluster has not finished its first copy; restore a backup instead, or empty it with metastore standby cancel");
-                }
-                if (!before.getState().getObstacle().isEmpty()) {
-                    context.console()
-                            .error(
-                                    "warning: the standby had ceased to follow: "
-                                            + before.getState().getObstacle());
-                }
-                if (!twoPrimaries && before.getState().getMode() == Mode.STANDBY) {
-                    requireNoPrimary(before.getState());
-                }
-                StandbyStatusResponse after =
-                        site.changeMode(
-                                Site.change(Action.FORCE_PROMOTE, before)
-                                        .setAllowTwoPrimaries(twoPrimaries));
-                String old = after.getState().getPrimary();
-                context.console()
-                        .print(
-                                """
-                                %s is the primary, at revision %d. It has the changes of %s up to revision %d.
-                                Keep all clients away from the old primary: it takes writes if it returns. Then see what only it has, with your flags for TLS and users:
-                                  metastore standby lost --from %s --endpoints %s
-                                """
-                                        .formatted(
-                                                site,
-                                                after.getRevision(),
-                                                old,
-                                                after.getState().getPromotion().getRevision(),
-                                                old,
-                                                site));
-            }
-            return ExitCode.OK;
-        }
-
-        private StandbyStatusResponse silent(Site site) throws InterruptedException {
-            for (long start = System.nanoTime(); ; Thread.sleep(100)) {
-                StandbyStatusResponse status = site.status();
-                if (twoPrimaries
-                        || !status.getFollowing()
-                        || status.getState().getMode() != Mode.STANDBY) {
-                    return status;
-                }
-                if (System.nanoTime() - start > SILENCE_NANOS_MAX) {
-                    throw stillResponds(status.getState().getPrimary());
-                }
-            }
-        }
-
-        /** No data arrives from a running primary either, if no follower runs. */
-        private void requireNoPrimary(StandbyState state) {
-            Set<String> urls = new LinkedHashSet<>(from);
-            urls.addAll(List.of(state.getPrimary().split(",", -1)));
-            for (String url : urls) {
-                ConnectionOptions there = optionsFor(Endpoint.parse(url));
-                Probe probe =
-                        Probe.of(there, there.endpoints().get(0), state.getPrimaryClusterId());
-                if (probe.mayTakeWrites() && !isStandby(there)) {
-                    throw stillResponds(url);
-                }
-            }
-        }
-
-        /** Whoever uses TLS does not want the password to go to a member without it. */
-        private ConnectionOptions optionsFor(Endpoint member) {
-            ConnectionOptions there = cluster.at(List.of(member));
-            boolean exposed =
-                    cluster.endpoints().get(0).usesTls() && !there.endpoints().get(0).usesTls();
-            return exposed ? there.withUserOf(new ConnectionOptions()) : there;
-        }
-
-        private static boolean isStandby(ConnectionOptions member) {
-            try (var other = Members.site(member)) {
-                return other.status().getState().getMode() != Mode.PRIMARY;
-            } catch (ExplainedFailure unknown) {
-                return false;
-            }
-        }
-
-        private static ToolFailure stillResponds(String primary) {
-            return new ToolFailure(
-                    "the primary %s still responds. Use standby switch, which loses nothing, or add --allow-two-primaries"
-                            .formatted(primary));
-        }
+    private static String text(StandbyStatusResponse status, Form form) {
+        Map<String, String> facts = StandbyText.facts(status);
+        return switch (form) {
+            case json -> StandbyText.json(status);
+            case table ->
+                    TextTable.of(
+                            List.of(List.copyOf(facts.keySet()), List.copyOf(facts.values())),
+                            false);
+            case simple ->
+                    facts.entrySet().stream()
+                            .map(
+                                    fact ->
+                                            "%-9s %s\n"
+                                                    .formatted(
+                                                            fact.getKey() + ":",
+                                                            ControlCharacters.escaped(
+                                                                    fact.getValue())))
+                            .collect(Collectors.joining());
+        };
     }
 }

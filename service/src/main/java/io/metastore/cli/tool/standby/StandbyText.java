@@ -6,11 +6,11 @@ import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.copy.follower.FollowerStatus;
+import io.metastore.rest.cluster.StandbyJson;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The status of a standby, for people and for scripts. */
 final class StandbyText {
@@ -79,25 +79,10 @@ final class StandbyText {
     }
 
     static String json(StandbyStatusResponse status) {
-        StandbyState state = status.getState();
-        Map<String, @Nullable Object> json = new LinkedHashMap<>();
+        Map<Object, Object> json = new LinkedHashMap<>();
         json.put("clusterId", Long.toHexString(status.getClusterId()));
         json.put("revision", status.getRevision());
-        json.put("mode", mode(state));
-        json.put("primary", state.getMode() == Mode.PRIMARY ? "" : state.getPrimary());
-        json.put("lagSeconds", status.getLagMillis() / 1e3);
-        json.put("lagRevisions", status.getLagRevisions());
-        json.put("following", status.getFollowing());
-        json.put("loadedBytes", state.getLoadedBytes());
-        json.put("baseBytes", state.getBaseBytes());
-        json.put("yielded", state.getYielded());
-        json.put("sealed", state.getSealed());
-        json.put("obstacle", state.getObstacle());
-        Map<String, Object> promotion = new LinkedHashMap<>();
-        promotion.put("revision", state.getPromotion().getRevision());
-        promotion.put("time", time(state.getPromotion()));
-        promotion.put("forced", state.getPromotion().getForced());
-        json.put("promotion", state.hasPromotion() ? promotion : null);
+        json.putAll(JsonText.fields(StandbyJson.of(status)));
         return JsonText.line(json);
     }
 }

@@ -4,111 +4,91 @@ import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Terminal;
+import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
-import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.Site;
 import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Checks, asks, and runs a {@link Switch}. */
-@Command(
-        name = "switch",
-        description = {
-            "Makes the standby (--endpoints) the primary in place of --from, without losing anything.",
-            "It checks both clusters, says what it will do, and asks. Writes pause for a moment. Until the last step, --abort undoes it. After an interruption, repeat it.%n"
-        },
-        footer = {
-            "",
-            "  metastore standby switch --from old:2379 --endpoints new:2379",
-            "  metastore standby switch --from etcd:2379 --endpoints new:2379 --stop-command 'systemctl stop etcd'",
-            "Exits with 1 if the source still takes writes, and with 3 if they may be blocked."
-        })
-final class SwitchCommand implements Callable<Integer> {
+final class SwitchCommand {
     private final ToolContext context;
+    private final Terminal terminal;
+    private final Arguments flags;
+    private final boolean abort;
 
-    @Mixin private SourceOptions source = new SourceOptions();
-    @Mixin private ConnectionOptions target = new ConnectionOptions();
-    @Mixin private WorkOption work = new WorkOption();
-
-    @Option(
-            names = {"-y", "--yes"},
-            description = "Do not ask.")
-    private boolean yes;
-
-    @Option(names = "--dry-run", description = "Only check, and say what would be done.")
-    private boolean dryRun;
-
-    @Option(names = "--abort", description = "Undo a switch that has not promoted the standby.")
-    private boolean abort;
-
-    @Option(
-            names = "--target-gone",
-            description =
-                    "With --abort: do not ask the standby. You vouch that it never takes writes again.")
-    private boolean targetGone;
-
-    @Option(
-            names = "--skip-hash-check",
-            description =
-                    "Do not compare all data first. That reads it, and can delay the writes of etcd.")
-    private boolean skipHashes;
-
-    @Option(
-            names = "--timeout",
-            paramLabel = "<duration>",
-            description =
-                    "Undo the switch if writes pause for longer, not counting the stop of etcd (30s).")
-    private Duration timeout = Duration.ofSeconds(30);
-
-    @Option(
-            names = "--stop-command",
-            paramLabel = "<command>",
-            description =
-                    "A shell command that stops all members of etcd. Without it, you are asked to.")
-    private String stopCommand = "";
-
-    @Option(
-            names = "--stop-timeout",
-            paramLabel = "<duration>",
-            description = "Undo the switch if etcd has not stopped after this time (10m).")
-    private Duration stopTimeout = Duration.ofMinutes(10);
-
-    @Option(
-            names = "--source-stopped",
-            description =
-                    "Take members of etcd that cannot be reached as stopped, not only those that refuse connections. Also needed if etcd has stopped while no switch was running.")
-    private boolean sourceStopped;
-
-    SwitchCommand(ToolContext context) {
-        this.context = context;
+    private SwitchCommand(Invocation call) {
+        context = call.context();
+        terminal = call.terminal();
+        flags = call.arguments();
+        abort = flags.isOn("abort");
     }
 
-    @Override
-    public Integer call() throws InterruptedException {
-        if (abort && dryRun) {
+    static Command command() {
+        return Command.of(
+                        "switch",
+                        "",
+                        "Makes the standby the primary in place of --from, without losing anything.",
+                        StandbyCommands.waiting(call -> new SwitchCommand(call).run()))
+                .explained(
+"""
+It checks both clusters, says what it will do, and asks. Writes pause for a moment. Until the last step, --abort undoes it. After an interruption, repeat it.
+Exits with 1 if the source still takes writes, and with 3 if they may be blocked.""")
+                .with(
+                        Flag.bool("yes", "Do not ask.").or('y'),
+                        Flag.bool("dry-run", "Only check, and say what would be done."),
+                        Flag.bool("abort", "Undo a switch that has not promoted the standby."),
+                        Flag.bool(
+                                "target-gone",
+                                "With --abort: do not ask the standby. You vouch that it never takes writes again."),
+                        Flag.bool(
+                                "skip-hash-check",
+                                "Do not compare all data first. That reads it, and can delay the writes of etcd."),
+                        Flag.duration(
+                                "timeout",
+                                "30s",
+                                "Undo the switch if writes pause for longer, not counting the stop of etcd."),
+                        Flag.text(
+                                "stop-command",
+                                "A shell command that stops all members of etcd. Without it, you are asked to."),
+                        Flag.duration(
+                                "stop-timeout",
+                                "10m",
+                                "Undo the switch if etcd has not stopped after this time."),
+                        Flag.bool(
+                                "source-stopped",
+                                "Take members of etcd that cannot be reached as stopped, not only those that refuse connections. Also needed if etcd has stopped while no switch was running."),
+                        BackupFlags.WORK_DIR)
+                .with(SourceOptions.FLAGS)
+                .examples(
+                        "standby switch --from old:2379 --endpoints new:2379",
+                        "standby switch --from etcd:2379 --endpoints new:2379 --stop-command 'systemctl stop etcd'");
+    }
+
+    private int run() throws InterruptedException {
+        boolean targetGone = flags.isOn("target-gone");
+        if (abort && flags.isOn("dry-run")) {
             throw new ToolUsageException("--abort and --dry-run exclude each other");
         }
         if (targetGone && !abort) {
             throw new ToolUsageException("--target-gone needs --abort");
         }
-        try (Sites sites = Sites.of(source, target)) {
+        try (Sites sites = Sites.of(flags)) {
             return targetGone ? abortAlone(sites.source()) : withTarget(sites);
         }
     }
@@ -177,7 +157,10 @@ final class SwitchCommand implements Callable<Integer> {
                         sites,
                         sourceId,
                         standby.getClusterId(),
-                        new AlarmFence.Stop(stopCommand, stopTimeout, sourceStopped),
+                        new AlarmFence.Stop(
+                                flags.text("stop-command"),
+                                flags.duration("stop-timeout"),
+                                flags.isOn("source-stopped")),
                         context.console());
         boolean stopped = !abort && etcd.hasStoppedSealed(state);
         Fence fence =
@@ -189,7 +172,7 @@ final class SwitchCommand implements Callable<Integer> {
             return change.undo(ExitCode.OK);
         }
         describe(sites, standby, stopped ? null : fence);
-        if (dryRun) {
+        if (flags.isOn("dry-run")) {
             return ExitCode.OK;
         }
         confirm();
@@ -200,8 +183,8 @@ final class SwitchCommand implements Callable<Integer> {
                                         .error(
                                                 "interrupted; writes may be blocked. Repeat the command, or undo it with --abort"));
         try (reminder;
-                WorkDirectory directory = work.open()) {
-            return change.run(timeout, directory.path());
+                WorkDirectory directory = WorkOption.open(flags)) {
+            return change.run(flags.duration("timeout"), directory.path());
         } catch (IOException e) {
             throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
         }
@@ -266,7 +249,7 @@ final class SwitchCommand implements Callable<Integer> {
             text.append(
                     fence.isClosed()
                             ? "An earlier switch has blocked the writes of the source.\n"
-                            : SwitchChecks.run(sites, standby, !skipHashes));
+                            : SwitchChecks.run(sites, standby, !flags.isOn("skip-hash-check")));
             steps.addAll(fence.plan());
         }
         steps.add(
@@ -279,10 +262,10 @@ final class SwitchCommand implements Callable<Integer> {
     }
 
     private void confirm() {
-        if (yes) {
+        if (flags.isOn("yes")) {
             return;
         }
-        Terminal terminal = Terminal.ofProcess(Map.of());
+
         if (!terminal.interaction().answers()) {
             throw new ToolFailure("nothing was changed; add --yes to switch");
         }

@@ -1,15 +1,8 @@
 package io.metastore.cli;
 
-import io.metastore.cli.tool.Console;
-import io.metastore.cli.tool.ExitCode;
-import java.util.concurrent.Callable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-
-/** The program without a command. Prints the help. */
-@Command(name = "metastore")
-final class RootCommand implements Callable<Integer> {
-    private static final String HELP =
+/** The help of the program, with its commands by topic. */
+final class ProgramHelp {
+    static final String TEXT =
             """
             MetaStore is a distributed, strongly consistent key-value store for metadata.
             It works with any etcd v3 client.
@@ -65,18 +58,5 @@ final class RootCommand implements Callable<Integer> {
             Run metastore <command> --help for the flags of a command.
             """;
 
-    private final Console console;
-
-    @Option(names = {"-h", "--help"})
-    private boolean help;
-
-    RootCommand(Console console) {
-        this.console = console;
-    }
-
-    @Override
-    public Integer call() {
-        console.print(HELP);
-        return help ? ExitCode.OK : ExitCode.USAGE;
-    }
+    private ProgramHelp() {}
 }

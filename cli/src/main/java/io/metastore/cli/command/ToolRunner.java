@@ -1,0 +1,131 @@
+package io.metastore.cli.command;
+
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Terminal;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.text.ExplainedFailure;
+import io.metastore.text.NearestName;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Runs a tool. Errors begin with the name of the program, and a wrong command line has the exit
+ * code 2.
+ */
+public final class ToolRunner {
+    private static final String PROGRAM = "metastore";
+
+    private final ToolContext context;
+    private final Terminal terminal;
+
+    public ToolRunner(ToolContext context, Terminal terminal) {
+        this.context = context;
+        this.terminal = terminal;
+    }
+
+    /**
+     * @param rest the arguments after the name of the command
+     * @return the exit code
+     */
+    public int run(Command command, List<String> rest) {
+        try {
+            return run(command.name(), command, rest);
+        } catch (CommandFailure e) {
+            return failed(
+                    e, e.exitCode() == ExitCodes.BAD_ARGUMENTS ? ExitCode.USAGE : ExitCode.FAILURE);
+        } catch (ToolUsageException e) {
+            return failed(e, ExitCode.USAGE);
+        } catch (ExplainedFailure e) {
+            return failed(e, ExitCode.FAILURE);
+        }
+    }
+
+    private int failed(RuntimeException failure, int code) {
+        context.console().error(String.valueOf(failure.getMessage()));
+        return code;
+    }
+
+    private int run(String path, Command command, List<String> rest) {
+        for (Command below : command.subcommands()) {
+            if (rest.indexOf(below.name()) == 0) {
+                return run(path + " " + below.name(), below, rest.subList(1, rest.size()));
+            }
+        }
+        if (command.isGroup() && !rest.isEmpty() && !rest.get(0).startsWith("-")) {
+            throw wrong(
+                    path,
+                    unknown(
+                            rest.get(0),
+                            command.subcommands().stream().map(Command::name).toList()));
+        }
+        Arguments arguments;
+        try {
+            arguments = read(command, rest);
+        } catch (CommandFailure e) {
+            throw wrong(path, String.valueOf(e.getMessage()));
+        }
+        boolean asked = arguments.isOn(Command.HELP.name());
+        if (asked || command.isGroup()) {
+            context.console().print(new HelpText(PROGRAM).ofTool(path, command));
+            return asked ? ExitCode.OK : ExitCode.USAGE;
+        }
+        try (var call = new Invocation(arguments, terminal, context.with(arguments))) {
+            return command.action().run(call);
+        }
+    }
+
+    private Arguments read(Command command, List<String> rest) {
+        Arguments arguments =
+                Arguments.parseForTool(
+                        rest,
+                        Stream.concat(command.flags().stream(), Stream.of(Command.HELP)).toList());
+        if (arguments.isOn(Command.HELP.name())) {
+            return arguments;
+        }
+        arguments.readVariables(command.flags(), terminal.environment());
+        List<String> names = command.usage().words();
+        List<String> words = arguments.words();
+        if (words.size() > names.size()) {
+            throw CommandFailure.arguments(
+                    "unknown argument \"%s\"".formatted(words.get(names.size())));
+        }
+        List<String> missing =
+                Stream.concat(
+                                names.stream()
+                                        .skip(words.size())
+                                        .filter(name -> name.startsWith("<")),
+                                command.flags().stream()
+                                        .filter(
+                                                flag ->
+                                                        flag.required()
+                                                                && !arguments.isGiven(flag.name()))
+                                        .map(flag -> "--" + flag.name()))
+                        .toList();
+        if (!missing.isEmpty()) {
+            throw CommandFailure.arguments("missing " + String.join(" and ", missing));
+        }
+        return arguments;
+    }
+
+    /** The error for a name that is none of these commands. */
+    public static String unknown(String name, List<String> commands) {
+        String meant =
+                NearestName.of(name, commands)
+                        .or(
+                                () ->
+                                        commands.stream()
+                                                .filter(command -> command.startsWith(name))
+                                                .findFirst())
+                        .map("; did you mean %s?"::formatted)
+                        .orElse("");
+        return "unknown command \"%s\"%s".formatted(name, meant);
+    }
+
+    private static ToolUsageException wrong(String path, String message) {
+        return new ToolUsageException("%s (see %s %s --help)".formatted(message, PROGRAM, path));
+    }
+}

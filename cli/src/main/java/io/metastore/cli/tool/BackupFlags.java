@@ -1,0 +1,37 @@
+package io.metastore.cli.tool;
+
+import io.metastore.cli.flags.Flag;
+import java.util.List;
+
+/**
+ * The flags of the commands that read or write backups. Those for S3 have the variables of the AWS
+ * CLI.
+ */
+public final class BackupFlags {
+    public static final List<Flag> LOCATION =
+            List.of(
+                    Flag.text(
+                            "key-file",
+                            "The key that encrypts the backup: 32 random bytes in base64 or hexadecimal."),
+                    Flag.text("s3-endpoint", "URL of an S3-compatible service other than AWS.")
+                            .orFrom("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL"),
+                    Flag.text("s3-region", "Region of the bucket.")
+                            .orFrom("AWS_REGION", "AWS_DEFAULT_REGION"),
+                    Flag.of(
+                            Flag.Kind.BOOL,
+                            "s3-force-path-style",
+                            "Put the bucket name in the URL path instead of the host name (default: only with --s3-endpoint)."));
+
+    public static final Flag WORK_DIR =
+            Flag.text(
+                    "work-dir",
+                    "Directory for temporary files. They are as large as the store, and not encrypted (default: TMPDIR or /tmp).");
+
+    public static final Flag TIMELINE =
+            Flag.integer(
+                    "timeline",
+                    0,
+                    "The timeline of the backup, if several have the revision (see backup list).");
+
+    private BackupFlags() {}
+}

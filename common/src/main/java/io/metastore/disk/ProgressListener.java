@@ -1,0 +1,15 @@
+package io.metastore.disk;
+
+/** Receives the progress of long work. */
+@FunctionalInterface
+public interface ProgressListener {
+    /** Ignores the progress. */
+    ProgressListener NONE = (what, done, total) -> {};
+
+    /**
+     * Reports the progress.
+     *
+     * @param total the total amount; 0 if it is unknown
+     */
+    void at(String what, long done, long total);
+}

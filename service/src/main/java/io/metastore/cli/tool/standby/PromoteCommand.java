@@ -1,0 +1,158 @@
+package io.metastore.cli.tool.standby;
+
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.Endpoint;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.agent.Members;
+import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.copy.Site;
+import io.metastore.text.ExplainedFailure;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** {@code standby promote}. */
+final class PromoteCommand {
+    /** A standby that had data a moment ago needs some seconds to know that no more comes. */
+    private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
+
+    private final ToolContext context;
+    private final Arguments flags;
+    private final ConnectionOptions cluster;
+    private final boolean twoPrimaries;
+
+    private PromoteCommand(Invocation call) {
+        context = call.context();
+        flags = call.arguments();
+        cluster = ConnectionOptions.of(flags);
+        twoPrimaries = flags.isOn("allow-two-primaries");
+    }
+
+    static Command command() {
+        return Command.of(
+                        "promote",
+                        "",
+                        "Makes a standby the primary, because the site of its primary is gone.",
+                        StandbyCommands.waiting(call -> new PromoteCommand(call).run()))
+                .explained(
+                        "Changes that have not arrived are lost. The revision jumps ahead and is compacted, so clients read everything again. While the primary runs, use standby switch.")
+                .with(
+                        Flag.bool(
+                                "accept-data-loss",
+                                "Required: the last changes of the primary may be lost."),
+                        Flag.bool(
+                                "allow-two-primaries",
+                                "Promote although the primary still responds, as in a drill."),
+                        Flag.of(
+                                Flag.Kind.LIST,
+                                "from",
+                                "More addresses at which the primary must not respond, beside those that the standby knows."));
+    }
+
+    private int run() throws InterruptedException {
+        if (!flags.isOn("accept-data-loss")) {
+            throw new ToolUsageException(
+                    "promote loses the changes that have not arrived, and cannot stop the old primary. Add --accept-data-loss, or use standby switch while the primary runs");
+        }
+        try (var site = Members.site(cluster)) {
+            StandbyStatusResponse before = silent(site);
+            if (before.getState().getMode() == Mode.PRIMARY) {
+                context.console().print(site + " is a primary already.\n");
+                return ExitCode.OK;
+            }
+            if (before.getState().getMode() == Mode.LOADING) {
+                throw new ToolFailure(
+                        "the cluster has not finished its first copy; restore a backup instead, or empty it with metastore standby cancel");
+            }
+            if (!before.getState().getObstacle().isEmpty()) {
+                context.console()
+                        .error(
+                                "warning: the standby had ceased to follow: "
+                                        + before.getState().getObstacle());
+            }
+            if (!twoPrimaries && before.getState().getMode() == Mode.STANDBY) {
+                requireNoPrimary(before.getState());
+            }
+            StandbyStatusResponse after =
+                    site.changeMode(
+                            Site.change(Action.FORCE_PROMOTE, before)
+                                    .setAllowTwoPrimaries(twoPrimaries));
+            String old = after.getState().getPrimary();
+            context.console()
+                    .print(
+                            """
+                                %s is the primary, at revision %d. It has the changes of %s up to revision %d.
+                                Keep all clients away from the old primary: it takes writes if it returns. Then see what only it has, with your flags for TLS and users:
+                                  metastore standby lost --from %s --endpoints %s
+                                """
+                                    .formatted(
+                                            site,
+                                            after.getRevision(),
+                                            old,
+                                            after.getState().getPromotion().getRevision(),
+                                            old,
+                                            site));
+        }
+        return ExitCode.OK;
+    }
+
+    private StandbyStatusResponse silent(Site site) throws InterruptedException {
+        for (long start = System.nanoTime(); ; Thread.sleep(100)) {
+            StandbyStatusResponse status = site.status();
+            if (twoPrimaries
+                    || !status.getFollowing()
+                    || status.getState().getMode() != Mode.STANDBY) {
+                return status;
+            }
+            if (System.nanoTime() - start > SILENCE_NANOS_MAX) {
+                throw stillResponds(status.getState().getPrimary());
+            }
+        }
+    }
+
+    /** No data arrives from a running primary either, if no follower runs. */
+    private void requireNoPrimary(StandbyState state) {
+        Set<String> urls = new LinkedHashSet<>(flags.list("from", url -> url));
+        urls.addAll(List.of(state.getPrimary().split(",", -1)));
+        for (String url : urls) {
+            ConnectionOptions there = optionsFor(Endpoint.parse(url));
+            Probe probe = Probe.of(there, there.endpoints().get(0), state.getPrimaryClusterId());
+            if (probe.mayTakeWrites() && !isStandby(there)) {
+                throw stillResponds(url);
+            }
+        }
+    }
+
+    /** Whoever uses TLS does not want the password to go to a member without it. */
+    private ConnectionOptions optionsFor(Endpoint member) {
+        ConnectionOptions there = cluster.at(List.of(member));
+        boolean exposed =
+                cluster.endpoints().get(0).usesTls() && !there.endpoints().get(0).usesTls();
+        return exposed ? there.withoutUser() : there;
+    }
+
+    private static boolean isStandby(ConnectionOptions member) {
+        try (var other = Members.site(member)) {
+            return other.status().getState().getMode() != Mode.PRIMARY;
+        } catch (ExplainedFailure unknown) {
+            return false;
+        }
+    }
+
+    private static ToolFailure stillResponds(String primary) {
+        return new ToolFailure(
+                "the primary %s still responds. Use standby switch, which loses nothing, or add --allow-two-primaries"
+                        .formatted(primary));
+    }
+}
