@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
@@ -112,6 +113,9 @@ final class ArchitectureTest {
                     .mayOnlyBeAccessedByLayers("app", "connection", "grpc", "http", "rest")
                     .whereLayer("rest")
                     .mayOnlyBeAccessedByLayers("app", "console")
+                    // A command prints the same records as REST.
+                    .ignoreDependency(
+                            resideInAPackage("io.metastore.cli.."), simpleNameEndingWith("Json"))
                     .whereLayer("console")
                     .mayOnlyBeAccessedByLayers("app")
                     .whereLayer("node")

@@ -1,4 +1,6 @@
-/** What takes several lines with the JDK alone: daemon threads and digests. */
+/**
+ * What the JDK lacks, or needs several lines for: daemon threads, digests, a listener for progress.
+ */
 @NullMarked
 package io.metastore.jdk;
 

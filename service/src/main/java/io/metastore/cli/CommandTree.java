@@ -36,7 +36,15 @@ final class CommandTree {
 
     /** Runs a command and returns its exit code. */
     int run(List<String> arguments) {
-        List<String> command = Dispatch.normalised(arguments);
+        try {
+            return start(Dispatch.normalised(arguments));
+        } catch (SettingException e) {
+            console.error(e.getMessage());
+            return ExitCode.USAGE;
+        }
+    }
+
+    private int start(List<String> command) {
         if (command.get(0).equals(ServerCommand.NAME)) {
             // A member starts noticeably faster without the classes of the other commands.
             return serve(command.subList(1, command.size()));
@@ -45,21 +53,18 @@ final class CommandTree {
             console.print(ProgramHelp.TEXT);
             return ExitCode.OK;
         }
-        ToolTable.Tool tool = ToolTable.ALL.get(command.get(0));
+        ToolTable tool = ToolTable.named(command.get(0));
         if (tool == null) {
             console.error(unknown(command.get(0)) + " (see metastore --help)");
             return ExitCode.USAGE;
         }
         return new ToolRunner(tools, Terminal.ofProcess(environment))
-                .run(tool.command().get(), command.subList(1, command.size()));
+                .run(tool.command(), command.subList(1, command.size()));
     }
 
     private int serve(List<String> arguments) {
         try {
             return new ServerCommand(console, runner).run(arguments);
-        } catch (SettingException e) {
-            console.error(e.getMessage());
-            return ExitCode.USAGE;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -70,7 +75,7 @@ final class CommandTree {
             return "unknown command \"restore\"; undo brings back keys, and backup restore a whole cluster";
         }
         List<String> names = new ArrayList<>(List.of(ServerCommand.NAME));
-        names.addAll(ToolTable.ALL.keySet());
+        names.addAll(ToolTable.names(tool -> true));
         names.addAll(Etcdctl.names());
         return ToolRunner.unknown(name, names);
     }

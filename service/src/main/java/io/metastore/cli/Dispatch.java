@@ -31,19 +31,19 @@ public final class Dispatch {
         return variable("switches", LeadingFlags.spellings(false))
                 + variable("valued", LeadingFlags.spellings(true))
                 + variable("questions", Stream.concat(HELP.stream(), VERSION.stream()).toList())
-                + variable("whole", ToolTable.names(tool -> tool.start() != Start.SHORT))
+                + variable("whole", ToolTable.names(tool -> tool.start != Start.SHORT))
                 + variable("replaying", REPLAYING)
-                + variable("hashing", ToolTable.names(tool -> tool.start() == Start.HASHING))
-                + variable("copying", ToolTable.names(tool -> tool.start() == Start.COPYING))
-                + variable("measuring", ToolTable.names(tool -> tool.start() == Start.MEASURING))
+                + variable("hashing", ToolTable.names(tool -> tool.start == Start.HASHING))
+                + variable("copying", ToolTable.names(tool -> tool.start == Start.COPYING))
+                + variable("measuring", ToolTable.names(tool -> tool.start == Start.MEASURING))
                 + variable("agents", agents());
     }
 
     /** Each is a group and one of its commands, with a colon between them. */
     private static List<String> agents() {
-        return ToolTable.ALL.entrySet().stream()
-                .filter(tool -> !tool.getValue().agent().isEmpty())
-                .map(tool -> tool.getKey() + ":" + tool.getValue().agent())
+        return Stream.of(ToolTable.values())
+                .filter(tool -> !tool.agent.isEmpty())
+                .map(tool -> tool.word() + ":" + tool.agent)
                 .toList();
     }
 
@@ -72,7 +72,7 @@ public final class Dispatch {
         }
         return command.equals("check")
                 ? checksCluster
-                : Etcdctl.hasCommand(command) && !ToolTable.ALL.containsKey(command);
+                : Etcdctl.hasCommand(command) && ToolTable.named(command) == null;
     }
 
     static boolean replays(List<String> arguments) {

@@ -16,17 +16,28 @@ import io.metastore.cli.tool.snapshot.SnapshotRestoreCommand;
 import io.metastore.cli.tool.snapshot.SnapshotSaveCommand;
 import io.metastore.cli.tool.snapshot.SnapshotStatusCommand;
 import io.metastore.cli.tool.standby.StandbyCommands;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All tools, and what the launcher must know of them. Only the one that is called is created,
  * because that takes time and libraries.
  */
-final class ToolTable {
+enum ToolTable {
+    VERSION(Start.SHORT, ""),
+    ENDPOINT(Start.SHORT, ""),
+    MEMBER(Start.SHORT, ""),
+    SNAPSHOT(Start.HASHING, ""),
+    BACKUP(Start.COPYING, "run"),
+    STANDBY(Start.WHOLE, "follow"),
+    EXPORT(Start.SHORT, ""),
+    CHECK(Start.WHOLE, ""),
+    CERT(Start.SHORT, ""),
+    BENCH(Start.MEASURING, "");
+
     /** How the launcher starts the JVM. All but the first have the libraries of a member. */
     enum Start {
         SHORT,
@@ -36,38 +47,46 @@ final class ToolTable {
         MEASURING
     }
 
-    /**
-     * @param agent the command of the group that keeps running; empty for none
-     */
-    record Tool(Supplier<Command> command, Start start, String agent) {}
+    final Start start;
 
-    static final Map<String, Tool> ALL = new LinkedHashMap<>();
+    /** The command of the group that keeps running; empty for none. */
+    final String agent;
 
-    static {
-        // Unlike a reference to a method, a lambda does not load its class yet.
-        add("version", () -> VersionCommand.command(), Start.SHORT, "");
-        add("endpoint", () -> asTool(EndpointCommands.command()), Start.SHORT, "");
-        add("member", () -> asTool(MemberCommands.command()), Start.SHORT, "");
-        add("snapshot", () -> snapshot(), Start.HASHING, "");
-        add("backup", () -> backup(), Start.COPYING, "run");
-        add("standby", () -> StandbyCommands.command(), Start.WHOLE, "follow");
-        add("export", () -> BackupExportCommand.command(), Start.SHORT, "");
-        add("check", () -> CheckCommand.command(), Start.WHOLE, "");
-        add("cert", () -> CertCommand.command(), Start.SHORT, "");
-        add("bench", () -> BenchCommand.command(), Start.MEASURING, "");
+    ToolTable(Start start, String agent) {
+        this.start = start;
+        this.agent = agent;
     }
 
-    private ToolTable() {}
-
-    private static void add(String name, Supplier<Command> command, Start start, String agent) {
-        ALL.put(name, new Tool(command, start, agent));
+    Command command() {
+        return switch (this) {
+            case VERSION -> VersionCommand.command();
+            case ENDPOINT -> asTool(EndpointCommands.command());
+            case MEMBER -> asTool(MemberCommands.command());
+            case SNAPSHOT -> snapshot();
+            case BACKUP -> backup();
+            case STANDBY -> StandbyCommands.command();
+            case EXPORT -> BackupExportCommand.command();
+            case CHECK -> CheckCommand.command();
+            case CERT -> CertCommand.command();
+            case BENCH -> BenchCommand.command();
+        };
     }
 
-    static List<String> names(Predicate<Tool> wanted) {
-        return ALL.entrySet().stream()
-                .filter(tool -> wanted.test(tool.getValue()))
-                .map(Map.Entry::getKey)
-                .toList();
+    String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    static @Nullable ToolTable named(String word) {
+        for (ToolTable tool : values()) {
+            if (tool.word().equals(word)) {
+                return tool;
+            }
+        }
+        return null;
+    }
+
+    static List<String> names(Predicate<ToolTable> wanted) {
+        return Stream.of(values()).filter(wanted).map(ToolTable::word).toList();
     }
 
     /** A tool does not have the flags of all commands of etcdctl. */

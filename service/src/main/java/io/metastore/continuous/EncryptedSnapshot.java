@@ -1,7 +1,7 @@
 package io.metastore.continuous;
 
 import io.metastore.disk.PrivateFiles;
-import io.metastore.disk.ProgressListener;
+import io.metastore.jdk.ProgressListener;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

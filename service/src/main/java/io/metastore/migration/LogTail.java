@@ -1,10 +1,10 @@
 package io.metastore.migration;
 
-import io.metastore.disk.ProgressListener;
 import io.metastore.etcdwal.WalListener;
 import io.metastore.etcdwal.format.WalEntry;
 import io.metastore.etcdwal.format.WalSnapshot;
 import io.metastore.etcdwal.format.WalState;
+import io.metastore.jdk.ProgressListener;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;

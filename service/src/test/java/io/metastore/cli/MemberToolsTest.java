@@ -163,7 +163,7 @@ class MemberToolsTest {
         assertThat(run("add", "m4")).isEqualTo(ExitCode.USAGE);
         assertThat(tool.err()).contains("--peer-urls");
         assertThat(run("add", "--peer-urls", "http://a:1")).isEqualTo(ExitCode.USAGE);
-        assertThat(tool.err()).contains("NAME");
+        assertThat(tool.err()).contains("missing <name>");
         assertThat(tool.run("member")).isEqualTo(ExitCode.USAGE);
         assertThat(tool.out()).contains("list", "add", "promote", "update", "remove");
     }

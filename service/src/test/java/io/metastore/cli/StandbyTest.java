@@ -308,7 +308,11 @@ final class StandbyTest {
     @ParameterizedTest
     @CsvSource({"10000, 0", "10001, 3"})
     void status_fails_for_a_standby_that_is_merely_behind(long lagMillis, int code) {
-        var status = StandbyStatusResponse.newBuilder().setLagMillis(lagMillis).setFollowing(true);
+        var status =
+                StandbyStatusResponse.newBuilder()
+                        .setImportBytesMax(1)
+                        .setLagMillis(lagMillis)
+                        .setFollowing(true);
         status.getStateBuilder().setMode(Mode.STANDBY);
         var admin =
                 new AdminGrpc.AdminImplBase() {

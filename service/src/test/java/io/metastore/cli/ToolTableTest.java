@@ -29,7 +29,7 @@ final class ToolTableTest {
     }
 
     static Stream<String> paths() {
-        return ToolTable.ALL.values().stream().flatMap(known -> paths("", known.command().get()));
+        return Stream.of(ToolTable.values()).flatMap(known -> paths("", known.command()));
     }
 
     @ParameterizedTest
@@ -37,13 +37,13 @@ final class ToolTableTest {
     void help_needs_no_arguments_and_fits_a_terminal(String path) {
         assertThat(tool.run((path + " --help").split(" ", -1))).isZero();
         assertThat(tool.out()).contains("\nUsage: metastore " + path + " ");
-        assertThat(tool.out().lines()).allMatch(line -> line.length() <= 102);
+        assertThat(tool.out().lines()).allMatch(line -> line.length() <= 100);
     }
 
     @Test
     void help_of_the_program_names_every_command() {
         assertThat(ProgramHelp.TEXT.split("[\\s,)]+", -1))
-                .containsAll(ToolTable.ALL.keySet())
+                .containsAll(ToolTable.names(known -> true))
                 .containsAll(
                         Etcdctl.names().stream()
                                 .filter(name -> !name.equals("downgrade"))
@@ -59,6 +59,7 @@ final class ToolTableTest {
 backup list | missing <location> (see metastore backup list --help)
 backup prune | missing <location> and --keep
 backup list a b | unknown argument "b"
+                    snapshot restore a --data-dir b --data-dir c | --data-dir is given twice
 backup lst | unknown command "lst"; did you mean list? (see metastore backup --help)
 backup list a --keyfile k | unknown flag "--keyfile"; did you mean --key-file?
 backup list a -w yaml | --write-out: expected one of simple, table, json, not "yaml"
@@ -85,7 +86,7 @@ standby switch --from a:1 --no-abort | unknown flag "--no-abort"
 
     @Test
     void tools_take_the_spellings_of_all_releases() {
-        Command save = ToolTable.ALL.get("snapshot").command().get().subcommands().get(0);
+        Command save = ToolTable.SNAPSHOT.command().subcommands().get(0);
         var flags =
                 Arguments.parseForTool(
                         List.of(

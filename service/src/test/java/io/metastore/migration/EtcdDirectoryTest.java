@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.backup.BackupReader;
 import io.metastore.backup.RestoreOptions;
-import io.metastore.disk.ProgressListener;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
@@ -17,6 +16,7 @@ import io.metastore.etcdwal.GrowingLog;
 import io.metastore.etcdwal.WalInUseException;
 import io.metastore.etcdwal.format.WalSnapshot;
 import io.metastore.etcdwal.format.WalState;
+import io.metastore.jdk.ProgressListener;
 import io.metastore.mvcc.Compactor;
 import io.metastore.mvcc.MvccStore;
 import java.io.IOException;

@@ -3,10 +3,10 @@ package io.metastore.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.metastore.disk.ProgressListener;
 import io.metastore.etcdwal.format.WalEntry;
 import io.metastore.etcdwal.format.WalSnapshot;
 import io.metastore.etcdwal.format.WalState;
+import io.metastore.jdk.ProgressListener;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /** The commands and their flags under both names of the program. */
 final class CommandSurface {
@@ -85,9 +84,9 @@ final class CommandSurface {
 
     private void addTools() {
         surface.offers("metastore server");
-        for (Object tool : ((Map<?, ?>) Internals.of("cli.ToolTable").constant("ALL")).values()) {
-            var command = (Supplier<?>) Internals.of("cli.ToolTable$Tool").call(tool, "command");
-            addTool(List.of(), (Command) command.get());
+        Internals table = Internals.of("cli.ToolTable");
+        for (Object tool : (Object[]) table.callStatic("values")) {
+            addTool(List.of(), (Command) table.call(tool, "command"));
         }
     }
 

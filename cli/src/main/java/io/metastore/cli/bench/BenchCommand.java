@@ -75,7 +75,8 @@ public final class BenchCommand {
                         "# 1,000 values of 4 kB per second, spread over all members:",
                         "bench put --target all --clients 30 --rate 1000 --value-size 4096",
                         "# Fill a cluster with a million keys:",
-                        "bench put --clients 200 --connections 10 --sequential --key-space 1000000 --total 1000000");
+                        "bench put --clients 200 --connections 10 --sequential \\",
+                        "  --key-space 1000000 --total 1000000");
     }
 
     private static Command range() {

@@ -38,76 +38,105 @@ import io.metastore.cli.etcdctl.transfer.FileCommands;
 import io.metastore.cli.etcdctl.transfer.MirrorCommand;
 import io.metastore.cli.etcdctl.undo.RevisionCommands;
 import io.metastore.cli.flags.ExitCodes;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.function.Supplier;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 
-/** All commands. Only those that are needed are created, because that takes time. */
-final class CommandTable {
-    /** The commands of etcdctl, followed by those that only MetaStore has. */
-    private static final Map<String, Supplier<Command>> ALL = new LinkedHashMap<>();
+/**
+ * The commands of etcdctl, followed by those that only MetaStore has. Only those that are needed
+ * are created, because that takes time. So would a lambda for each.
+ */
+enum CommandTable {
+    GET,
+    PUT,
+    DEL,
+    TXN,
+    WATCH,
+    COMPACTION,
+    LEASE,
+    LOCK,
+    ELECT,
+    AUTH,
+    USER,
+    ROLE,
+    ENDPOINT,
+    MEMBER,
+    ALARM,
+    DEFRAG,
+    MOVE_LEADER,
+    SNAPSHOT,
+    DOWNGRADE,
+    CHECK,
+    MAKE_MIRROR,
+    VERSION,
+    LS,
+    TREE,
+    DU,
+    FIND,
+    HISTORY,
+    DIFF,
+    RESTORE_KEYS,
+    EDIT,
+    EXPORT,
+    IMPORT,
+    CONTEXT,
+    TOP,
+    SETTINGS,
+    LOG_LEVEL,
+    UPGRADE;
 
-    static {
-        // Unlike a reference to a method, a lambda does not load its class yet.
-        ALL.put("get", () -> GetCommand.command());
-        ALL.put("put", () -> PutCommand.command());
-        ALL.put("del", () -> DelCommand.command());
-        ALL.put("txn", () -> TxnCommand.command());
-        ALL.put("watch", () -> WatchCommand.command());
-        ALL.put("compaction", () -> CompactionCommand.command());
-        ALL.put("lease", () -> LeaseCommands.command());
-        ALL.put("lock", () -> LockCommand.command());
-        ALL.put("elect", () -> ElectCommand.command());
-        ALL.put("auth", () -> AuthCommands.command());
-        ALL.put("user", () -> UserCommands.command());
-        ALL.put("role", () -> RoleCommands.command());
-        ALL.put("endpoint", () -> EndpointCommands.command());
-        ALL.put("member", () -> MemberCommands.command());
-        ALL.put("alarm", () -> AlarmCommands.command());
-        ALL.put("defrag", () -> DefragCommand.command());
-        ALL.put("move-leader", () -> MoveLeaderCommand.command());
-        ALL.put("snapshot", () -> SnapshotCommand.command());
-        ALL.put("downgrade", () -> DowngradeCommands.command());
-        ALL.put(
-                "check",
-                () ->
-                        Command.group(
-                                "check",
-                                "Checks the consistency, speed and memory of a cluster.",
-                                CheckConsistencyCommand.command(),
-                                CheckPerfCommand.command(),
-                                CheckDatascaleCommand.command()));
-        ALL.put("make-mirror", () -> MirrorCommand.command());
-        ALL.put(
-                "version",
-                () -> Command.of("version", "", "Prints the version.", CommandTable::version));
-        ALL.put("ls", () -> FolderCommands.ls());
-        ALL.put("tree", () -> FolderCommands.tree());
-        ALL.put("du", () -> SizeCommand.command());
-        ALL.put("find", () -> FindCommand.command());
-        ALL.put("history", () -> HistoryCommand.command());
-        ALL.put("diff", () -> RevisionCommands.diff());
-        ALL.put("restore-keys", () -> RevisionCommands.restoreKeys());
-        ALL.put("edit", () -> EditCommand.command());
-        ALL.put("export", () -> FileCommands.exportKeys());
-        ALL.put("import", () -> FileCommands.importKeys());
-        ALL.put("context", () -> ContextCommands.command());
-        ALL.put(TopCommand.NAME, () -> TopCommand.command());
-        ALL.put("settings", () -> SettingsCommands.settings());
-        ALL.put("log-level", () -> SettingsCommands.logLevel());
-        ALL.put(UpgradeCommands.NAME, () -> UpgradeCommands.command());
-    }
-
-    private CommandTable() {}
-
-    static Set<String> names() {
-        return ALL.keySet();
+    static List<String> names() {
+        return Stream.of(values())
+                .map(command -> command.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                .toList();
     }
 
     static Command create(String name) {
-        return Objects.requireNonNull(ALL.get(name), name).get();
+        return switch (valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_'))) {
+            case GET -> GetCommand.command();
+            case PUT -> PutCommand.command();
+            case DEL -> DelCommand.command();
+            case TXN -> TxnCommand.command();
+            case WATCH -> WatchCommand.command();
+            case COMPACTION -> CompactionCommand.command();
+            case LEASE -> LeaseCommands.command();
+            case LOCK -> LockCommand.command();
+            case ELECT -> ElectCommand.command();
+            case AUTH -> AuthCommands.command();
+            case USER -> UserCommands.command();
+            case ROLE -> RoleCommands.command();
+            case ENDPOINT -> EndpointCommands.command();
+            case MEMBER -> MemberCommands.command();
+            case ALARM -> AlarmCommands.command();
+            case DEFRAG -> DefragCommand.command();
+            case MOVE_LEADER -> MoveLeaderCommand.command();
+            case SNAPSHOT -> SnapshotCommand.command();
+            case DOWNGRADE -> DowngradeCommands.command();
+            case CHECK ->
+                    Command.group(
+                            "check",
+                            "Checks the consistency, speed and memory of a cluster.",
+                            CheckConsistencyCommand.command(),
+                            CheckPerfCommand.command(),
+                            CheckDatascaleCommand.command());
+            case MAKE_MIRROR -> MirrorCommand.command();
+            case VERSION -> Command.of("version", "", "Prints the version.", CommandTable::version);
+            case LS -> FolderCommands.ls();
+            case TREE -> FolderCommands.tree();
+            case DU -> SizeCommand.command();
+            case FIND -> FindCommand.command();
+            case HISTORY -> HistoryCommand.command();
+            case DIFF -> RevisionCommands.diff();
+            case RESTORE_KEYS -> RevisionCommands.restoreKeys();
+            case EDIT -> EditCommand.command();
+            case EXPORT -> FileCommands.exportKeys();
+            case IMPORT -> FileCommands.importKeys();
+            case CONTEXT -> ContextCommands.command();
+            case TOP -> TopCommand.command();
+            case SETTINGS -> SettingsCommands.settings();
+            case LOG_LEVEL -> SettingsCommands.logLevel();
+            case UPGRADE -> UpgradeCommands.command();
+        };
     }
 
     private static int version(Invocation call) {

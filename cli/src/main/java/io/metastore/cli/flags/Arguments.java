@@ -159,6 +159,9 @@ public final class Arguments {
     }
 
     private void set(Flag flag, String value) {
+        if (tool && isGiven(flag.name()) && flag.kind() != Flag.Kind.LIST) {
+            throw CommandFailure.arguments("--%s is given twice".formatted(flag.name()));
+        }
         values.computeIfAbsent(flag.name(), name -> new ArrayList<>()).add(checked(flag, value));
     }
 

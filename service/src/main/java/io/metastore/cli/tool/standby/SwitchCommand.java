@@ -77,7 +77,8 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                 .with(SourceOptions.FLAGS)
                 .examples(
                         "standby switch --from old:2379 --endpoints new:2379",
-                        "standby switch --from etcd:2379 --endpoints new:2379 --stop-command 'systemctl stop etcd'");
+                        "standby switch --from etcd:2379 --endpoints new:2379 \\",
+                        "  --stop-command 'systemctl stop etcd'");
     }
 
     private int run() throws InterruptedException {

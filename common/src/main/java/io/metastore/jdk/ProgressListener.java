@@ -1,4 +1,4 @@
-package io.metastore.disk;
+package io.metastore.jdk;
 
 /** Receives the progress of long work. */
 @FunctionalInterface
