@@ -28,8 +28,9 @@ public final class ToolRunner {
     }
 
     /**
+     * Returns the exit code.
+     *
      * @param rest the arguments after the name of the command
-     * @return the exit code
      */
     public int run(Command command, List<String> rest) {
         try {
