@@ -25,6 +25,7 @@ import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -100,12 +101,15 @@ final class LeaseExpiryIT {
         for (int i = 0; System.nanoTime() - end < 0; i++) {
             long sent = System.nanoTime();
             Client through = cluster.member(i % cluster.members().size()).client();
-            long secondsLeft = keptAlive(through, lease);
+            Optional<Long> secondsLeft = keptAlive(through, lease);
+            if (secondsLeft.isEmpty()) {
+                return false;
+            }
             long keys = client.kv().range(prefix("expiry/b/").build()).getCount();
             if (System.nanoTime() - renewed >= TimeUnit.SECONDS.toNanos(TTL_SECONDS)) {
                 return false;
             }
-            assertThat(secondsLeft).isEqualTo(TTL_SECONDS);
+            assertThat(secondsLeft).contains((long) TTL_SECONDS);
             assertThat(keys).isEqualTo(1);
             renewed = sent;
             Await.pause(KEEP_ALIVE_INTERVAL);
@@ -114,10 +118,16 @@ final class LeaseExpiryIT {
         return true;
     }
 
-    private static long keptAlive(Client through, long lease) {
+    /** Empty if the machine was so busy that the member had no leader. */
+    private static Optional<Long> keptAlive(Client through, long lease) {
         try (Stream<LeaseKeepAliveRequest, LeaseKeepAliveResponse> stream = through.keepAlive()) {
             stream.send(LeaseKeepAliveRequest.newBuilder().setID(lease).build());
-            return stream.next().getTTL();
+            Optional<Long> left =
+                    stream.next(Duration.ofMinutes(1)).map(LeaseKeepAliveResponse::getTTL);
+            if (left.isEmpty()) {
+                assertThat(stream.end().getDescription()).isEqualTo("etcdserver: no leader");
+            }
+            return left;
         }
     }
 
