@@ -57,7 +57,7 @@ func (s *soak) on(ctx context.Context, endpoints []string, transport credentials
 	for _, c := range clients {
 		c.work(ctx)
 	}
-	s.maintain(ctx, clients)
+	s.maintain(ctx, clients, len(pids) > 0)
 	usages := s.observe(ctx, clients[0], pids)
 	s.workers.Wait()
 	for _, w := range watchers {
@@ -101,7 +101,7 @@ func (s *soak) watch(ctx context.Context, clients []*client) ([]*watcher, error)
 }
 
 // maintain compacts and takes backups, on one connection after the other.
-func (s *soak) maintain(ctx context.Context, clients []*client) {
+func (s *soak) maintain(ctx context.Context, clients []*client, measured bool) {
 	var compacted int64
 	advanced := s.began
 	s.repeat(ctx, "compaction", compactionGap, func(ctx context.Context, r *rand.Rand) error {
@@ -118,7 +118,10 @@ func (s *soak) maintain(ctx context.Context, clients []*client) {
 		return err
 	})
 	// Beside many watches, a backup's share of a small window lasts for minutes, and the member keeps all old data meanwhile.
-	roomy := slices.DeleteFunc(slices.Clone(clients), func(c *client) bool { return c.kind.watches > 2 })
+	// With any small window, it can last for most of a run whose memory is measured, which would look like growth.
+	roomy := slices.DeleteFunc(slices.Clone(clients), func(c *client) bool {
+		return c.kind.watches > 2 || (measured && c.kind.streamWindow > 0)
+	})
 	s.repeat(ctx, "backup", backupGap, func(_ context.Context, r *rand.Rand) error {
 		return roomy[r.IntN(len(roomy))].backup(ctx)
 	})

@@ -33,24 +33,24 @@ final class HeapMarking {
     }
 
     /**
-     * Marks when the old objects have doubled, so the cost follows the garbage, however much data
-     * the heap holds.
+     * Marks when the old objects have grown by half, so the cost follows the garbage, however much
+     * data the heap holds.
      */
-    static void whenDoubled() {
+    static void whenGrown() {
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
             if (pool.getName().equals("G1 Old Gen")) {
-                start(LOOKING, doubled(() -> pool.getUsage().getUsed()));
+                start(LOOKING, grown(() -> pool.getUsage().getUsed()));
             }
         }
     }
 
     /** The least use since the last marking stands for what is alive. */
-    static BooleanSupplier doubled(LongSupplier usedBytes) {
+    static BooleanSupplier grown(LongSupplier usedBytes) {
         var least = new AtomicLong(Long.MAX_VALUE);
         return () -> {
             long used = usedBytes.getAsLong();
             long alive = least.accumulateAndGet(used, Math::min);
-            boolean due = used - alive >= Math.max(alive, GROWTH_BYTES_MIN);
+            boolean due = used - alive >= Math.max(alive / 2, GROWTH_BYTES_MIN);
             if (due) {
                 least.set(used);
             }

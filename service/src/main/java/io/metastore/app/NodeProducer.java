@@ -149,7 +149,7 @@ final class NodeProducer {
         return switch (config.member().storage()) {
             case MEMORY -> {
                 Engine engine = new MemoryEngine();
-                HeapMarking.whenDoubled();
+                HeapMarking.whenGrown();
                 yield new StateStorage(
                         engine, SnapshotFileFormat.writer(engine), true, MemberFiles.SNAPSHOTS);
             }

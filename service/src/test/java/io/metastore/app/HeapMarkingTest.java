@@ -48,12 +48,12 @@ final class HeapMarkingTest {
     }
 
     @Test
-    void heap_with_data_is_marked_when_it_has_twice_what_the_last_marking_has_left() {
+    void heap_with_data_is_marked_when_it_has_half_as_much_again_as_the_last_marking_has_left() {
         var mebibytes = new AtomicLong();
-        var due = HeapMarking.doubled(() -> mebibytes.get() << 20);
+        var due = HeapMarking.grown(() -> mebibytes.get() << 20);
 
         List<Long> marked =
-                LongStream.of(10, 70, 74, 140, 150, 100, 190, 200, 399, 400, 120, 239, 240)
+                LongStream.of(10, 70, 74, 137, 138, 400, 200, 299, 300, 449, 450)
                         .filter(
                                 used -> {
                                     mebibytes.set(used);
@@ -62,6 +62,6 @@ final class HeapMarkingTest {
                         .boxed()
                         .toList();
 
-        assertThat(marked).containsExactly(74L, 150L, 200L, 400L, 240L);
+        assertThat(marked).containsExactly(74L, 138L, 400L, 300L, 450L);
     }
 }
