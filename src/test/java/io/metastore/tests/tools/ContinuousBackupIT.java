@@ -5,6 +5,7 @@ import static io.metastore.tests.client.Requests.delete;
 import static io.metastore.tests.client.Requests.deletePrefix;
 import static io.metastore.tests.client.Requests.grant;
 import static io.metastore.tests.client.Requests.op;
+import static io.metastore.tests.client.Requests.prefix;
 import static io.metastore.tests.client.Requests.put;
 import static io.metastore.tests.client.Requests.revoke;
 import static io.metastore.tests.client.Requests.timeToLive;
@@ -186,9 +187,15 @@ final class ContinuousBackupIT {
         }
         try (var agent = new Agent(scratch, Map.of(), cluster, location + "3")) {
             agent.awaitBase();
-            assertThat(client.kv().deleteRange(deletePrefix("/registry/")).getDeleted())
+            assertThat(
+                            client.kv()
+                                    .range(prefix("/registry/").setCountOnly(true).build())
+                                    .getCount())
                     .isEqualTo(DELETED_KEYS);
-            agent.await("restorable_revision", (double) client.revision());
+            long deletion = client.revision() + 1;
+            // On a busy machine, etcd gives up the response, but not the deletion.
+            Await.answer(() -> client.kv().deleteRange(deletePrefix("/registry/")));
+            agent.await("restorable_revision", (double) deletion);
             assertThat(agent.log()).doesNotContain("stalled");
         }
         assertThat(Tool.succeed(scratch, "export", "--backup", location + "3").out()).isEmpty();
