@@ -79,6 +79,8 @@ func TestOnlyLastingGrowthFails(t *testing.T) {
 		"a leak":             {[]int{100, 110, 120, 130, 140, 150, 160, 170}, true},
 		"a cache that fills": {[]int{100, 300, 500, 500, 501, 501, 502, 502}, false},
 		"one step":           {[]int{100, 100, 100, 100, 200, 200, 200, 200}, false},
+		"one step and noise": {[]int{415, 742, 946, 951}, false},
+		"growth that slows":  {[]int{476, 858, 1003, 1088}, true},
 	} {
 		if keepsGrowing(c.samples, 0) != c.fails {
 			t.Errorf("%s: expected to fail: %v", name, c.fails)

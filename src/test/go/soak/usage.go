@@ -12,6 +12,8 @@ import (
 // the first. The first quarter of a run does not count: heaps and caches are still filling.
 const (
 	growthMax = 1.15
+	// Less than this from one part to the next is noise. A steady leak that exceeds growthMax has three times as much.
+	stepMin = 1.02
 	// Files come and go with flushes, merges and snapshots.
 	filesSlack = 20
 )
@@ -58,7 +60,8 @@ func (u *usage) String() string {
 
 func keepsGrowing(samples []int, slack int) bool {
 	q := quarters(samples)
-	return q[1] < q[2] && q[2] < q[3] && float64(q[3]-slack) > growthMax*float64(q[1])
+	return stepMin*float64(q[1]) < float64(q[2]) && stepMin*float64(q[2]) < float64(q[3]) &&
+		float64(q[3]-slack) > growthMax*float64(q[1])
 }
 
 // quarters returns the median of each quarter of the samples.
