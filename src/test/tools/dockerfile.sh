@@ -10,11 +10,8 @@ set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)
 jdk=$(realpath "$1") base=$2 image=$3
 
-# Podman's runtime does not accept both versions of cgroups at once.
-if mountpoint -q /sys/fs/cgroup/unified && [[ ! ${images_alone:-} ]]; then
-    images_alone=true exec unshare --mount "$0" "$@"
-fi
-! mountpoint -q /sys/fs/cgroup/unified || umount --lazy /sys/fs/cgroup/unified
+# shellcheck source=/dev/null
+source "$root/src/test/tools/podman.sh"
 
 work=$(mktemp -d)
 podman=(podman --root "$work/images" --runroot "$work/run")

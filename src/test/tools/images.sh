@@ -11,11 +11,8 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$here/../../..
 image=$(realpath "${1:-$root/service/target/jib-image.tar}")
 
-# Podman's runtime does not accept both versions of cgroups at once.
-if mountpoint -q /sys/fs/cgroup/unified && [[ ! ${images_alone:-} ]]; then
-    images_alone=true exec unshare --mount "$0" "$image"
-fi
-! mountpoint -q /sys/fs/cgroup/unified || umount --lazy /sys/fs/cgroup/unified
+# shellcheck source=/dev/null
+source "$here/podman.sh"
 
 # Builds the client now if it is older than its sources.
 "$root/metastore" version >/dev/null
@@ -34,7 +31,7 @@ fail() {
 
 clean_up() {
     local code=$?
-    ((code == 0)) || "${compose[@]}" logs --tail 20 >&2 || true
+    ((code == 0)) || "${podman[@]}" logs --tail 20 one >&2 || "${compose[@]}" logs --tail 20 >&2 || true
     "${compose[@]}" down --volumes --timeout 5 >/dev/null 2>&1 || true
     "${podman[@]}" rm --all --force --volumes --time 5 >/dev/null || true
     # shellcheck disable=SC2046 # one word for each job

@@ -68,6 +68,9 @@ def fill(root, home, programs):
         copy = root / library.lstrip("/")
         copy.parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(library, copy)
+    if programs and not (root / "bin").exists():
+        # Scripts name /bin/sh.
+        (root / "bin").symlink_to("usr/bin")
     (root / "etc").mkdir()
     (root / "etc/passwd").write_text("root:x:0:0::/:\nmetastore:x:10001:10001::/:\n")
     (root / "etc/nsswitch.conf").write_text("hosts: files dns\n")
