@@ -83,8 +83,11 @@ public final class LoadOptions {
 
     /** The number of connections, at most one per client. */
     int connections(int members) {
-        int wanted = flags.isGiven("connections") ? flags.atLeast("connections", 1) : members;
-        return Math.min(wanted, flags.isGiven("clients") ? clients(members) : CLIENTS_MAX);
+        int wanted =
+                flags.isGiven("connections")
+                        ? (int) flags.number("connections", 1, CLIENTS_MAX)
+                        : members;
+        return flags.isGiven("clients") ? Math.min(wanted, clients(members)) : wanted;
     }
 
     int clients(int members) {
