@@ -42,8 +42,8 @@ need_packages() {
   retry apt-get -qq install -y --no-install-recommends "$@" >/dev/null
 }
 
-# tool SCRIPT [ARGUMENT...]: runs a script below src/test that provides a program, and prints where that is.
-tool() { "src/test/$1" "${@:2}" | tail -n 1; }
+# tool NAME [ARGUMENT...]: provides a program, and prints its directory.
+tool() { src/test/builders/build.sh "$@"; }
 
 # For members that end before Java's second compiler would pay off. The packages and the soak test keep the real options.
 short_lived() { METASTORE_JAVA_OPTS=-XX:TieredStopAtLevel=1 "$@"; }
@@ -59,7 +59,7 @@ by_tags() {
 }
 
 # The next two run the tests that have one of TAGS, which commas separate; none() stands for those without a tag.
-# src/test/tools/orphans.py reads their calls, so TAGS is never a variable.
+# src/test/checks/orphans.py reads their calls, so TAGS is never a variable.
 
 # end_to_end TAGS [MAVEN_OPTION...]
 end_to_end() {
@@ -70,9 +70,9 @@ end_to_end() {
 # operator_tests TAGS [MAVEN_OPTION...]
 operator_tests() {
   local programs etcd minio
-  programs=$(tool kube/programs.sh)
-  etcd=$(tool tools/etcd.sh)
-  minio=$(tool tools/minio.sh)
+  programs=$(tool kubernetes)
+  etcd=$(tool etcd)
+  minio=$(tool minio)
   by_tags operator "$@" -Pkubernetes "-Dkube.programs=$programs" "-Detcd.binary=$etcd/etcd" "-Dminio.program=$minio/minio"
 }
 

@@ -200,7 +200,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Scenarios with a released program: -Pupgrades -De2e.release=<what src/test/tools/release.sh prints> -->
+      <!-- Scenarios with a released program: -Pupgrades -De2e.release=<what src/test/builders/build.sh release prints> -->
       <id>upgrades</id>
       <properties>
         <e2e.without.release>none</e2e.without.release>
@@ -234,7 +234,7 @@
                   <rules>
                     <requireProperty>
                       <property>e2e.checker</property>
-                      <message>The profile faults needs -De2e.checker=&lt;what src/test/tools/linearizability.sh prints&gt;</message>
+                      <message>The profile faults needs -De2e.checker=&lt;path of linearizability, in the directory that src/test/builders/build.sh own linearizability prints&gt;</message>
                     </requireProperty>
                   </rules>
                 </configuration>
@@ -265,7 +265,7 @@
                   <rules>
                     <requireProperty>
                       <property>e2e.minio</property>
-                      <message>The profile s3 needs -De2e.minio=&lt;path of minio, in the directory that src/test/tools/minio.sh prints&gt;</message>
+                      <message>The profile s3 needs -De2e.minio=&lt;path of minio, in the directory that src/test/builders/build.sh minio prints&gt;</message>
                     </requireProperty>
                   </rules>
                 </configuration>

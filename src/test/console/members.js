@@ -1,15 +1,15 @@
-// Starts members of MetaStore and ends them.
-import {spawn} from 'node:child_process';
-import {existsSync, rmSync} from 'node:fs';
-import {mkdtemp, open, readFile, rm} from 'node:fs/promises';
-import {createServer} from 'node:net';
+// Starts members of MetaStore with tools/members.py, and ends them.
+import {execFile, spawn, spawnSync} from 'node:child_process';
+import {rmSync} from 'node:fs';
+import {mkdtemp, readFile} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {setTimeout as pause} from 'node:timers/promises';
+import {promisify} from 'node:util';
 
-const ROOT = join(import.meta.dirname, '../../..');
-const APP = join(ROOT, 'service/target/quarkus-app');
-const JAVA = process.env.JAVA_HOME ? join(process.env.JAVA_HOME, 'bin/java') : 'java';
+const LAUNCHER = join(import.meta.dirname, '../../../metastore');
+const TOOL = join(import.meta.dirname, '../tools/members.py');
+const env = {...process.env, METASTORE_JAVA_OPTS: '-XX:TieredStopAtLevel=1 -Xmx256m'};
 const PAUSE_MILLIS = 100;
 
 /**
@@ -22,17 +22,10 @@ const HEARTBEAT_INTERVAL = 300;
 /** Tries count and not the clock, because a busy machine may pause this process, too. */
 const TRIES = 1200;
 
-// The system gives higher ports to outgoing connections, and other tests use lower ones.
-const FIRST_PORT = 30_000;
-const PORTS = 2_700;
-
-/** Members that run, with their directories. Nothing of them stays if the tests are interrupted. */
-const running = new Map();
+/** What ends each thing that runs. Nothing stays if the tests are interrupted. */
+const running = new Set();
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => process.exit(1));
-process.once('exit', () => running.forEach((directory, member) => {
-  member.kill('SIGKILL');
-  rmSync(directory, {recursive: true, force: true});
-}));
+process.once('exit', () => running.forEach(stop => stop()));
 
 /** Waits until a condition is true. Failures of the condition count as false. */
 export async function until(what, condition) {
@@ -44,28 +37,18 @@ export async function until(what, condition) {
   throw new Error(`waited in vain until ${what}`);
 }
 
-const isFree = port => new Promise(resolve => {
-  const server = createServer().on('error', () => resolve(false));
-  server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)));
-});
+const tool = (...words) => promisify(execFile)('python3', [TOOL, ...words.map(String)], {env});
 
-/** Ports that nobody listens on at the moment, all different. */
-async function freePorts(count) {
-  const ports = new Set();
-  while (ports.size < count) {
-    const port = FIRST_PORT + Math.floor(Math.random() * PORTS);
-    if (await isFree(port)) ports.add(port);
-  }
-  return [...ports];
-}
-
-function launch(directory, log, options) {
-  const archive = join(APP, 'metastore.jsa');
-  return spawn(JAVA, [
-    `@${join(ROOT, 'service/src/main/jvm/jvm.options')}`, '-XX:TieredStopAtLevel=1', '-Xmx256m',
-    ...(existsSync(archive) ? [`-XX:SharedArchiveFile=${archive}`, '-Xshare:auto'] : []),
-    '-jar', join(APP, 'quarkus-run.jar'), ...options,
-  ], {cwd: directory, stdio: ['ignore', log.fd, log.fd]});
+/** A new directory, and what removes it after `kill`. */
+async function inDirectory(kill) {
+  const directory = await mkdtemp(join(tmpdir(), 'metastore-console-'));
+  const stop = () => {
+    kill(directory);
+    rmSync(directory, {recursive: true, force: true, maxRetries: 5});
+    running.delete(stop);
+  };
+  running.add(stop);
+  return {directory, stop};
 }
 
 /**
@@ -73,44 +56,18 @@ function launch(directory, log, options) {
  *
  * @param {number} size
  * @param {string[]} options for each member
- * @returns {Promise<{members: {name: string, url: string, kill: () => Promise<void>}[],
- *   stop: () => Promise<void>}>}
+ * @returns {Promise<{members: {name: string, url: string, kill: () => Promise<unknown>}[], stop: () => void}>}
  */
 export async function startCluster(size = 1, options = []) {
-  const ports = await freePorts(2 * size);
-  const names = ports.slice(0, size).map((_, i) => `m${i + 1}`);
-  const peer = i => `http://127.0.0.1:${ports[size + i]}`;
-  const cluster = names.map((name, i) => `${name}=${peer(i)}`).join(',');
-  const members = await Promise.all(names.map(async (name, i) => {
-    const url = `http://127.0.0.1:${ports[i]}`;
-    const directory = await mkdtemp(join(tmpdir(), 'metastore-console-'));
-    const log = await open(join(directory, 'log'), 'w');
-    const member = launch(directory, log, [
-      'server', '--name', name, '--listen-client-urls', url, '--advertise-client-urls', url,
-      '--listen-peer-urls', peer(i), '--initial-advertise-peer-urls', peer(i),
-      '--initial-cluster', cluster, '--election-timeout', ELECTION_TIMEOUT[size],
-      '--heartbeat-interval', HEARTBEAT_INTERVAL, ...options,
-    ]);
-    running.set(member, directory);
-    const ended = new Promise(resolve => member.on('exit', resolve));
-    const kill = async () => {
-      member.kill('SIGKILL');
-      await ended;
-    };
-    return {name, url, directory, log, process: member, kill};
+  const {directory, stop} = await inDirectory(place => spawnSync('python3', [TOOL, 'kill', place]));
+  const names = Array.from({length: size}, (_, i) => `m${i + 1}`);
+  await tool('start', directory, ...names, '--', LAUNCHER, 'server', '--election-timeout', ELECTION_TIMEOUT[size],
+    '--heartbeat-interval', HEARTBEAT_INTERVAL, ...options);
+  const members = await Promise.all(names.map(async name => {
+    const url = `http://${(await readFile(join(directory, name, 'endpoint'), 'utf8')).trim()}`;
+    await until(`${name} serves`, async () => (await fetch(`${url}/readyz`)).ok);
+    return {name, url, kill: () => tool('kill', directory, name)};
   }));
-  const stop = async () => {
-    await Promise.all(members.map(member => member.kill()));
-    await Promise.all(members.map(member => member.log.close()));
-    await Promise.all(members.map(({directory}) => rm(directory, {recursive: true, force: true})));
-    members.forEach(member => running.delete(member.process));
-  };
-  try {
-    await Promise.all(members.map(ready));
-  } catch (failure) {
-    await stop();
-    throw failure;
-  }
   return {members, stop};
 }
 
@@ -118,28 +75,10 @@ export async function startCluster(size = 1, options = []) {
  * Runs a command of MetaStore that is no member.
  *
  * @param {string[]} words
- * @returns {Promise<{stop: () => Promise<void>}>}
+ * @returns {Promise<{stop: () => void}>}
  */
 export async function startCommand(words) {
-  const directory = await mkdtemp(join(tmpdir(), 'metastore-console-'));
-  const command = launch(directory, process.stderr, words);
-  running.set(command, directory);
-  const ended = new Promise(resolve => command.on('exit', resolve));
-  const stop = async () => {
-    command.kill('SIGKILL');
-    await ended;
-    await rm(directory, {recursive: true, force: true});
-    running.delete(command);
-  };
+  const {directory, stop} = await inDirectory(() => command.kill('SIGKILL'));
+  const command = spawn(LAUNCHER, words, {cwd: directory, env, stdio: ['ignore', process.stderr.fd, process.stderr.fd]});
   return {stop};
-}
-
-async function ready(member) {
-  await until(`${member.name} serves`, async () => {
-    if (member.process.exitCode === null) return (await fetch(`${member.url}/readyz`)).ok;
-    return 'ended';
-  });
-  if (member.process.exitCode !== null) {
-    throw new Error(`${member.name} has ended:\n${await readFile(join(member.directory, 'log'), 'utf8')}`);
-  }
 }

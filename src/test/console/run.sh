@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Tests the console in headless Chromium, with members that it starts from service/target/quarkus-app.
+# Tests the console in headless Chromium, with members that it starts.
 #
 # usage: run.sh [--picture] [name...]
 #
 #   --picture   writes docs/console.png anew
 #   name        only the files that begin so, such as keys or cluster
 #
-# Needs Node.js 20, curl and Chromium. Prefers the variant without windows, which takes half of the time. Installs it with apt
+# Needs Node.js 20, Python, curl and Chromium. Prefers the variant without windows, which takes half of the time. Installs it with apt
 # if there is none and the user is root.
 set -euo pipefail
 cd "$(dirname "$0")"
@@ -18,10 +18,8 @@ if ! find_browser >/dev/null; then
     retry apt-get -qq update
     retry apt-get -qq install -y --no-install-recommends chromium-headless-shell >/dev/null
 fi
-[ -f ../../../service/target/quarkus-app/quarkus-run.jar ] || {
-    echo "the tests of the console need the program: ./mvnw package" >&2
-    exit 1
-}
+# Builds the program now if it is older than its sources.
+../../../metastore version >/dev/null
 if ! cmp -s package-lock.json node_modules/.tested-lock; then
     retry npm ci --no-audit --no-fund --silent
     cp package-lock.json node_modules/.tested-lock

@@ -54,7 +54,7 @@ for program in openssl python3; do
     }
 done
 
-programs=${KUBE_PROGRAMS:-$("$here/build.sh" | tail -n 1)}
+programs=${KUBE_PROGRAMS:-$("$here/../builders/build.sh" newest-kubernetes kube-apiserver kubectl)}
 run=$(mktemp -d "${TMPDIR:-/tmp}/metastore-kube.XXXXXX")
 export PYTHONDONTWRITEBYTECODE=1
 

@@ -8,14 +8,14 @@ root=$here/../../..
 source "$here/../tools/store.sh"
 # shellcheck source=apiserver.sh
 source "$here/apiserver.sh"
-programs=$("$here/programs.sh" | tail -n 1)
-PATH=$programs:$("$here/../tools/helm.sh" | tail -n 1):$PATH
+programs=$("$here/../builders/build.sh" kubernetes)
+PATH=$programs:$("$here/../builders/build.sh" helm):$PATH
 
 store_open
 trap 'status=$?; apiserver_stop; set +e; (exit $status); store_close' EXIT
 run=$store_directory
 export KUBECONFIG=$run/kubeconfig KUBECACHEDIR=$run/cache HELM_CACHE_HOME=$run/cache
-store_start "$("$here/../tools/etcd.sh" | tail -n 1)/etcd" 1
+store_start "$("$here/../builders/build.sh" etcd)/etcd" 1
 apiserver_certificates "$run"
 apiserver_start "$programs/kube-apiserver" "$run" "http://$store_endpoints"
 chmod 600 "$KUBECONFIG"

@@ -18,7 +18,8 @@ from pathlib import Path
 
 import objects
 import sites
-from cluster import Cluster, Failure, Setup, output
+from cluster import Cluster, Setup, output
+from members import Failure
 from relay import Relay
 from report import Report
 from scenario import Step

@@ -19,10 +19,10 @@ packages=(containerd runc containernetworking-plugins iptables nftables)
 dpkg -s "${packages[@]}" >/dev/null 2>&1 ||
     apt-get install -y --no-install-recommends "${packages[@]}" >&2
 
-METASTORE_KUBE=$("$here/programs.sh" kube-apiserver kube-controller-manager kube-scheduler kubectl \
-    kubelet kube-proxy | tail -n 1)
-METASTORE_KUBE_DNS=$("$here/dns.sh" | tail -n 1)/coredns
-etcd=$("$here/../tools/etcd.sh" | tail -n 1)
+METASTORE_KUBE=$("$here/../builders/build.sh" kubernetes kube-apiserver kube-controller-manager kube-scheduler kubectl \
+    kubelet kube-proxy)
+METASTORE_KUBE_DNS=$("$here/../builders/build.sh" coredns)/coredns
+etcd=$("$here/../builders/build.sh" etcd)
 export METASTORE_KUBE METASTORE_KUBE_DNS METASTORE_ETCD=$etcd/etcd METASTORE_ETCDCTL=$etcd/etcdctl
 
 run=$(mktemp -d "${TMPDIR:-/tmp}/metastore-lab.XXXXXX")

@@ -9,7 +9,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/../tools/store.sh"
 source "$here/apiserver.sh"
 
-programs=$("$here/programs.sh" | tail -n 1)
+programs=$("$here/../builders/build.sh" kubernetes)
 store_open
 end() {
     local status=$?

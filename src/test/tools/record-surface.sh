@@ -8,7 +8,7 @@ sources=$here/../../../service/src/test/java
 bin=${JAVA_HOME:+$JAVA_HOME/bin/}
 
 commit=$(tail -n 1 "$releases/commits.txt")
-release=$("$here/release.sh" "$commit" | tail -n 1)
+release=$("$here/../builders/build.sh" release "$commit")
 app=$release/service/target/quarkus-app
 program="$app/app/*:$app/lib/main/*:$app/lib/boot/*"
 

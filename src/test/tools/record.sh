@@ -6,7 +6,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../.."
 
-release=$(src/test/tools/release.sh "$@" | tail -n 1)
+release=$(src/test/builders/build.sh release "$@")
 commit=${release##*-}
 recording=src/test/releases/$commit
 if [[ -e $recording ]]; then

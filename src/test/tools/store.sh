@@ -1,4 +1,4 @@
-# Sourced by the scripts that need a running cluster of MetaStore or of real etcd.
+# Sourced by the scripts that need a running cluster of MetaStore or of real etcd. members.py does the work.
 #
 #   store_open                            makes the directory of a cluster and the traps that end it
 #   store_attach DIRECTORY                goes on with a cluster that another shell has opened
@@ -25,9 +25,8 @@
 store_here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 store_launcher=$(realpath "$store_here/../../../metastore")
 
-# Longest wait for a member to serve, and for its graceful end, after which it is killed.
+# Longest wait for a member to serve.
 store_ready_seconds=60
-store_stop_seconds=20
 # Lines of each member's log that a failure shows.
 store_log_lines=30
 
@@ -49,97 +48,22 @@ store_attach() {
 }
 
 store_start() {
-    local product=$1 members=$2 number ports cluster=
-    shift 2
-    # Builds once, not once for each member.
-    [[ $product != metastore ]] || "$store_launcher" version >/dev/null || return
-    mapfile -t ports < <(store_free_ports $((2 * members)))
-    ((${#ports[@]} == 2 * members)) || store_fail "no free ports were found" || return
-    for ((number = 0; number < members; number++)); do
-        cluster+=${cluster:+,}member$number=$store_scheme://127.0.0.1:${ports[members + number]}
-    done
-    for ((number = 0; number < members; number++)); do
-        mkdir "$store_directory/member$number"
-        echo "127.0.0.1:${ports[number]}" >"$store_directory/member$number/endpoint"
-        store_command "$product" "$number" "${ports[number]}" "${ports[members + number]}" \
-            "$cluster" "$@" >"$store_directory/member$number/command"
-    done
-    store_restart
-}
-
-# Prints the command of a member, one word a line.
-store_command() {
-    local product=$1 number=$2 client=$store_scheme://127.0.0.1:$3 peer=$store_scheme://127.0.0.1:$4 cluster=$5
-    shift 5
-    if [[ $product == metastore ]]; then
-        printf '%s\n' "$store_launcher" server
-    else
-        printf '%s\n' "$product"
+    local program=("$1") numbers
+    if [[ $1 == metastore ]]; then
+        # A build must not count as the time of a start.
+        "$store_launcher" version >/dev/null || return
+        program=("$store_launcher" server)
     fi
-    printf '%s\n' --name "member$number" --data-dir "$store_directory/member$number/data" \
-        --listen-client-urls "$client" --advertise-client-urls "$client" \
-        --listen-peer-urls "$peer" --initial-advertise-peer-urls "$peer" \
-        --initial-cluster "$cluster" --initial-cluster-state new "$@"
+    mapfile -t numbers < <(seq 0 $(($2 - 1)))
+    store_members start "${numbers[@]/#/member}" --scheme "$store_scheme" --patience "$store_ready_seconds" -- "${program[@]}" "${@:3}"
 }
 
-store_restart() {
-    local number
-    for number in $(store_numbers "$@"); do
-        store_spawn "$number"
-    done
-    store_read
-    for number in $(store_numbers "$@"); do
-        store_await_ready "$number" || return
-    done
-}
+store_restart() { store_members restart "${@/#/member}" --patience "$store_ready_seconds"; }
+store_kill() { store_members kill "${@/#/member}"; }
+store_end() { store_members end; }
 
-store_spawn() {
-    local member=$store_directory/member$1 command starts
-    starts=("$member"/*.log)
-    [[ -e ${starts[0]} ]] || starts=()
-    local log=$member/start${#starts[@]}.log
-    mapfile -t command <"$member/command"
-    # It has no output of the caller, so that who reads the caller's output sees its end.
-    "${command[@]}" </dev/null >"$log" 2>&1 &
-    echo $! >"$member/pid"
-    # The shell shall not report that it was killed; store_kill itself waits for its end.
-    disown
-    ln -sfn "$(basename "$log")" "$member/latest"
-}
-
-store_await_ready() {
-    local member=$store_directory/member$1 pid deadline=$((SECONDS + store_ready_seconds))
-    pid=$(store_pid "$1")
-    until grep -q 'ready to serve client requests' "$member/latest"; do
-        store_runs "$pid" || store_fail "member $1 ended before it was ready" || return
-        ((SECONDS < deadline)) ||
-            store_fail "member $1 was not ready within $store_ready_seconds s" || return
-        sleep 0.1
-    done
-}
-
-store_kill() {
-    local number pid
-    for number in $(store_numbers "$@"); do
-        store_signal KILL "$number"
-    done
-    for number in $(store_numbers "$@"); do
-        pid=$(store_pid "$number")
-        while store_runs "$pid"; do sleep 0.02; done
-    done
-}
-
-store_end() {
-    local number pid deadline=$((SECONDS + store_stop_seconds))
-    for number in $(store_numbers); do
-        store_signal TERM "$number"
-    done
-    for number in $(store_numbers); do
-        pid=$(store_pid "$number")
-        while store_runs "$pid" && ((SECONDS < deadline)); do sleep 0.1; done
-        ! store_runs "$pid" || echo "store: member $number did not end in time, it is killed" >&2
-    done
-    store_kill
+store_members() {
+    python3 "$store_here/members.py" "$1" "$store_directory" "${@:2}" && store_read
 }
 
 store_stop() {
@@ -166,21 +90,11 @@ store_close() {
     exit "$status"
 }
 
-# Prints the given member numbers, or those of all members.
 store_numbers() {
     local member
-    if (($#)); then
-        printf '%s\n' "$@"
-        return
-    fi
     for member in "$store_directory"/member*; do
-        [[ ! -e $member ]] || echo "${member##*/member}"
+        [[ ! -e $member/pid ]] || echo "${member##*/member}"
     done
-}
-
-# Prints the process id of a member, or nothing when it was never started.
-store_pid() {
-    cat "$store_directory/member$1/pid" 2>/dev/null || true
 }
 
 # Sets store_endpoints and store_pids to what the directory says.
@@ -189,48 +103,15 @@ store_read() {
     store_pids=()
     store_endpoints=
     for number in $(store_numbers); do
-        store_pids+=("$(store_pid "$number")")
+        store_pids+=("$(<"$store_directory/member$number/pid")")
         store_endpoints+=${store_endpoints:+,}$(<"$store_directory/member$number/endpoint")
     done
 }
 
-# Signals a member if it runs. The number of a process that has ended may belong to another one by
-# now, so the process must have the member's data directory among its arguments.
-store_signal() {
-    local pid
-    pid=$(store_pid "$2")
-    if grep -zqxF -- "$store_directory/member$2/data" "/proc/$pid/cmdline" 2>/dev/null; then
-        kill -"$1" "$pid" 2>/dev/null || true
-    fi
-}
-
-# Succeeds while the process has a thread that has not ended, and with it files and ports.
-store_runs() {
-    local threads stat
-    [[ -n $1 && -d /proc/$1 ]] || return 1
-    threads=("/proc/$1/task/"*)
-    ((${#threads[@]} == 1)) || return 0
-    { read -r stat <"/proc/$1/stat"; } 2>/dev/null || return 1
-    [[ ${stat##*) } != [ZX]* ]]
-}
-
-# Below the range from which the system takes the ports of outgoing connections, because one of
-# those could hold the port of a member while it is being restarted.
+# store_free_ports COUNT
 store_free_ports() {
-    python3 - "$1" <<'END'
-import random, socket, sys
-with open("/proc/sys/net/ipv4/ip_local_port_range") as limits:
-    below = int(limits.read().split()[0])
-held = []
-while len(held) < int(sys.argv[1]):
-    candidate = socket.socket()
-    try:
-        candidate.bind(("127.0.0.1", random.randrange(10000, below)))
-        held.append(candidate)
-    except OSError:
-        candidate.close()
-print(*(one.getsockname()[1] for one in held), sep="\n")
-END
+    # shellcheck disable=SC2046 # a name for each
+    python3 "$store_here/members.py" addresses . $(seq "$1") | cut -d : -f 2
 }
 
 store_fail() {

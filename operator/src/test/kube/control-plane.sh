@@ -3,7 +3,7 @@
 #
 # usage: control-plane.sh DIR PROGRAMS ETCD
 #
-# DIR is empty; PROGRAMS is the directory that src/test/kube/build.sh prints; ETCD is the binary.
+# DIR is empty; PROGRAMS is the directory that src/test/builders/build.sh kubernetes prints; ETCD is the binary.
 # Prints "ready" once everything serves; DIR/kubeconfig is then that of an administrator. Ends
 # everything that it has started when its standard input ends. Needs openssl and Python 3.
 set -euo pipefail

@@ -41,7 +41,7 @@ public final class Program {
         String directory = System.getProperty("e2e.release", "");
         if (directory.isBlank()) {
             throw new IllegalStateException(
-                    "-De2e.release=<what src/test/tools/release.sh prints> is missing");
+                    "-De2e.release=<what src/test/builders/build.sh release prints> is missing");
         }
         return Path.of(directory).toAbsolutePath().normalize();
     }

@@ -8,7 +8,7 @@ import java.time.Clock;
 
 /** The controllers of cert-manager, which issue the certificates that the API server keeps. */
 final class CertManager implements AutoCloseable {
-    /** The directory that {@code src/test/tools/cert-manager.sh} prints. */
+    /** The directory that {@code src/test/builders/build.sh cert-manager} prints. */
     static final String DIRECTORY = "cert-manager.directory";
 
     private final KubeLab lab;

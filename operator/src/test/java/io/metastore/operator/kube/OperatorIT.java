@@ -863,7 +863,7 @@ final class OperatorIT {
     @Order(31)
     void a_cluster_of_the_last_release_is_upgraded_and_then_rejects_that_image() throws Exception {
         assertThat(System.getProperty("e2e.release"))
-                .as("-De2e.release=$(src/test/tools/release.sh)")
+                .as("-De2e.release=$(src/test/builders/build.sh release)")
                 .isNotNull();
         lab.create(
                 """

@@ -52,8 +52,7 @@ public final class Checker {
         String program = System.getProperty("e2e.checker", "");
         if (!Files.isExecutable(Path.of(program))) {
             throw new IllegalStateException(
-                    "-De2e.checker must name the program that src/test/tools/linearizability.sh"
-                            + " builds, not '"
+                    "-De2e.checker must name the program of: src/test/builders/build.sh own linearizability"
                             + program
                             + "'");
         }

@@ -1,0 +1,160 @@
+"""Measures MetaStore beside real etcd, and shows each goal beside its figure. Nothing else should use the machine.
+
+Without --size: the speed of three members. Each round starts a cluster of each product, and they take turns in each part.
+A round takes three quarters of an hour and 8 GiB of memory. The load is that of a Kubernetes API server.
+With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
+The exit code is 1 if a request has failed. A missed goal does not change it.
+"""
+
+import argparse
+import dataclasses
+import os
+import platform
+import re
+import shutil
+import signal
+import sys
+import tempfile
+import time
+from pathlib import Path
+
+import size
+import speed
+from cluster import Cluster, Setup, Timing, output
+from members import Failure
+from report import Report
+
+REPOSITORY = Path(__file__).resolve().parents[4]
+PRODUCTS = ["etcd", "memory", "rocksdb"]
+# The most is needed by a restore, which runs without the store.
+DISK_FACTOR = 3
+
+
+def parser() -> argparse.ArgumentParser:
+    parts = "\n".join(
+        f"\n{title}:\n" + "\n".join(f"  {name:12}{text}" for name, text in described.items())
+        for title, described in [("parts", speed.PARTS), ("with --more", speed.MORE),
+                                 ("parts with --size", size.PARTS), ("with --size and --more", size.MORE)])
+    made = argparse.ArgumentParser("performance.sh", description=__doc__, epilog=parts,
+                                   formatter_class=argparse.RawDescriptionHelpFormatter)
+    add = made.add_argument
+    add("--only", default="", metavar="LIST", help="products (etcd,memory,rocksdb) and parts, separated by commas")
+    add("--more", action="store_true", help="also the parts that are listed below under --more")
+    add("--rounds", type=positive, default=3, metavar="N", help="measurements of which the median counts (3)")
+    add("--warm-up", type=positive, metavar="SECONDS",
+        help="load before the warm figures (110); with --size, each store gets half of it (60)")
+    add("--server", type=Path, default=REPOSITORY / "metastore", metavar="LAUNCHER", help="another build of MetaStore")
+    add("--size", type=byte_count, help="bytes of all values, such as 4GB")
+    add("--value", type=byte_count, default="4KiB", metavar="SIZE", help="with --size: bytes of a value (4KiB)")
+    add("--budget", type=byte_count, default="1GiB", metavar="SIZE", help="with --size: --rocksdb-memory-bytes (1GiB)")
+    add("--heap", type=byte_count, default="1GiB", metavar="SIZE", help="with --size: Java's heap on RocksDB (1GiB)")
+    add("--out", type=Path, default=REPOSITORY / "target/performance", metavar="DIRECTORY",
+        help="for the tables, their JSON and the logs of failures (target/performance); the data goes to TMPDIR")
+    add("--smoke", action="store_true", help="every part of both tables for a moment; says nothing about speed")
+    for supplied in "--etcd", "--load":
+        add(supplied, type=Path, required=True, help=argparse.SUPPRESS)
+    return made
+
+
+def positive(text: str) -> int:
+    if not re.fullmatch(r"[1-9]\d*", text):
+        raise argparse.ArgumentTypeError(f"{text} is not a whole number from 1")
+    return int(text)
+
+
+def byte_count(text: str) -> int:
+    units = {"": 1, "MB": 10**6, "GB": 10**9, "KiB": 2**10, "MiB": 2**20, "GiB": 2**30}
+    number = text.rstrip("KMGiB")
+    if text[len(number):] not in units:
+        raise argparse.ArgumentTypeError(f"{text} is not a size such as 256, 4KiB or 16GB")
+    return positive(number) * units[text[len(number):]]
+
+
+def choose(options: argparse.Namespace) -> tuple[list[str], set[str]]:
+    """The products and the parts to measure."""
+    table = size if options.size else speed
+    words = set(options.only.split(",")) - {""}
+    if unknown := words - {*PRODUCTS, *table.PARTS, *table.MORE}:
+        parser().error(f"--only does not know {', '.join(sorted(unknown))}; see --help")
+    products = [name for name in PRODUCTS if name in words] or (["rocksdb"] if options.size else PRODUCTS)
+    parts = words - set(PRODUCTS) or set(table.PARTS)
+    return products, parts | set(table.MORE) if options.more else parts
+
+
+def describe(setup: Setup) -> dict[str, str]:
+    java = Path(os.environ["JAVA_HOME"], "bin/java") if os.environ.get("JAVA_HOME") else "java"
+    memory = os.sysconf("SC_PAGE_SIZE") * os.sysconf("SC_PHYS_PAGES") / 2**30
+    model = re.search(r"^model name\s*: (.+)", Path("/proc/cpuinfo").read_text(), re.MULTILINE)
+    try:
+        commit = output(["git", "-C", setup.server.parent, "describe", "--always", "--dirty"]).strip()
+    except Failure:
+        commit = "unknown"
+    return {
+        "Arguments": " ".join(sys.argv[5:]) or "none",
+        "Machine": f"{os.cpu_count()} × {model[1] if model else platform.machine()}, {memory:.0f} GiB",
+        # This builds the program if it is outdated.
+        "MetaStore": f"{output([setup.server, 'version']).splitlines()[0].split()[-1]}, commit {commit}",
+        "Java": f"{output([java, '--version']).splitlines()[0]} {os.environ.get('METASTORE_JAVA_OPTS', '')}".strip(),
+        "etcd": output([setup.etcd / "etcd", "--version"]).splitlines()[0].split()[-1],
+    }
+
+
+def smoke(setup: Setup, report: Report) -> None:
+    """Each part runs on MetaStore at least once, and each engine under both kinds of load."""
+    plain = {*speed.PARTS, *speed.MORE} - {"tls"}
+    for product, parts in ("etcd", {"warm", "keepalives", "repeated"}), ("memory", plain), ("rocksdb", {"tls"}):
+        speed.measure(setup, report, [product], parts)
+    # A new member must need a snapshot, although the log is short.
+    store = size.Store(50_000, 256, budget=2**29, heap=2**29, rounds=1, watchers=200, leases=100, pods=400, lease_seconds=5,
+                       flags=("--snapshot-count", "400"))
+    for product, parts in ("rocksdb", {*size.PARTS, "upkeep"}), ("memory", {*size.MORE, "backup", "restart"}):
+        size.measure(setup, report, product, parts, store)
+
+
+def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
+    products, parts = choose(options)
+    if options.size and shutil.disk_usage(setup.scratch).free < DISK_FACTOR * options.size:
+        raise Failure(f"{setup.scratch.parent} needs room for {DISK_FACTOR} times --size; TMPDIR chooses another place")
+    if products != ["etcd"]:
+        # A first start may have to create the class archive.
+        with Cluster(setup, report, products[-1], []) as cluster:
+            cluster.start(1)
+    if options.size:
+        store = size.Store(options.size // options.value, options.value, options.budget, options.heap, options.rounds)
+        for product in products:
+            size.measure(setup, report, product, parts, store)
+        return
+    for number in range(options.rounds):
+        first = number % len(products)
+        report.say(f"round {number + 1} of {options.rounds}")
+        speed.measure(setup, report, products[first:] + products[:first], parts)
+
+
+def main() -> None:
+    options = parser().parse_args()
+    choose(options)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    timing = Timing(1, 1, 0.5, 1, 0.5, 0, repeats=1) if options.smoke else size.TIMING if options.size else Timing()
+    if options.warm_up and not options.smoke:
+        timing = dataclasses.replace(timing, warm_up=options.warm_up)
+    name = "smoke" if options.smoke else f"size-{options.size / 1e9:g}GB" if options.size else "speed"
+    report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", [*speed.ROWS, *size.ROWS])
+    with tempfile.TemporaryDirectory(prefix="metastore-performance.") as scratch:
+        setup = Setup(options.server.resolve(), options.etcd, options.load, Path(scratch), timing)
+        try:
+            report.facts = describe(setup)
+            if options.smoke:
+                smoke(setup, report)
+            else:
+                measure(setup, report, options)
+        except (Failure, OSError) as failure:
+            report.fail(str(failure))
+        except KeyboardInterrupt:
+            report.fail("the run was interrupted")
+    print(report.markdown())
+    report.say(f"written to {report.path}.md and .json")
+    sys.exit(1 if report.failures else 0)
+
+
+if __name__ == "__main__":
+    main()

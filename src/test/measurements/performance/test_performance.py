@@ -1,0 +1,86 @@
+"""Tests what a smoke run cannot see: the verdicts of the report, the turns of the products, and that the relay delays and breaks."""
+
+import contextlib
+import os
+import socket
+import tempfile
+import time
+import unittest
+from pathlib import Path
+from unittest import mock
+
+import speed
+from cluster import Cluster, Setup, Timing
+from members import Failure
+from relay import Relay
+from report import Report, cell
+
+
+class CellTest(unittest.TestCase):
+    def test_a_ratio_is_that_of_the_medians(self) -> None:
+        self.assertEqual(cell([9000, 100, 3600], [2000], "≥ 1.7 ×"), "**1.80 ×** 3,600 (100 to 9,000); goal ≥ 1.7 × met")
+        self.assertEqual(cell([30], [40, 50, 90], "≤ 0.5 ×"), "**0.60 ×** 30; goal ≤ 0.5 × MISSED")
+
+    def test_an_absolute_goal_ignores_etcd(self) -> None:
+        self.assertEqual(cell([60], [120], "≤ 50"), "**0.50 ×** 60; goal ≤ 50 MISSED")
+
+    def test_a_ratio_has_no_verdict_without_etcd(self) -> None:
+        self.assertEqual(cell([60], [], "≥ 1.7 ×"), "60")
+
+
+class TurnsTest(unittest.TestCase):
+    def test_products_take_each_step_in_turn_and_are_suspended_in_between_also_after_a_failure(self) -> None:
+        clusters, seen = [], []
+
+        def start(cluster: Cluster) -> None:
+            clusters.append(cluster)
+            cluster.new_member().start(["sleep", 600], dict(os.environ))
+            if cluster.product == "etcd":
+                raise Failure("broken")
+
+        def look(cluster: Cluster) -> None:
+            own = cluster.members[0].pid()
+            other = next(each for each in clusters if each is not cluster).members[0].pid()
+            os.waitid(os.P_PID, other, os.WSTOPPED | os.WNOWAIT)
+            seen.append((cluster.product, "(stopped)" in Path(f"/proc/{own}/status").read_text()))
+
+        with (tempfile.TemporaryDirectory() as scratch, mock.patch.object(Report, "say"),
+              mock.patch.object(Cluster, "status", return_value={})):
+            report = Report(Path(scratch, "report"), [])
+            setup = Setup(Path(), Path(), Path(), Path(scratch), Timing())
+            speed.in_turn(setup, report, ["etcd", "memory"], [("start", start), ("look", look)])
+        self.assertEqual(seen, [("etcd", False), ("memory", False)])
+        self.assertEqual(report.failures, ["etcd: start: broken"])
+
+
+class RelayTest(unittest.TestCase):
+    def test_it_delays_both_directions_and_breaks(self) -> None:
+        with socket.create_server(("127.0.0.1", 0)) as server, contextlib.closing(Relay(0.1)) as relay:
+            port = int(relay.to(f"127.0.0.1:{server.getsockname()[1]}").split(":")[1])
+            relay.break_at = 8
+            with socket.create_connection(("127.0.0.1", port), 30) as client, server.accept()[0] as served:
+                begun = time.monotonic()
+                client.sendall(b"ping")
+                served.sendall(served.recv(4))
+                self.assertEqual(client.recv(4), b"ping")
+                self.assertGreaterEqual(time.monotonic() - begun, 0.1)
+                self.assertEqual(client.recv(4), b"")
+
+    def test_a_redirection_breaks_connections_and_moves_the_address(self) -> None:
+        with (socket.create_server(("127.0.0.1", 0)) as old, socket.create_server(("127.0.0.1", 0)) as new,
+              contextlib.closing(Relay(0)) as relay):
+            own = relay.to(f"127.0.0.1:{old.getsockname()[1]}")
+            address = ("127.0.0.1", int(own.split(":")[1]))
+            with socket.create_connection(address, 30) as client, old.accept()[0]:
+                relay.redirect({own: None})
+                self.assertEqual(client.recv(4), b"")
+            with socket.create_connection(address, 30) as client:
+                self.assertEqual(client.recv(4), b"")
+            relay.redirect({own: f"127.0.0.1:{new.getsockname()[1]}"})
+            with socket.create_connection(address, 30) as client, new.accept()[0] as served:
+                client.sendall(b"ping")
+                self.assertEqual(served.recv(4), b"ping")
+
+
+if __name__ == "__main__":
+    unittest.main()
