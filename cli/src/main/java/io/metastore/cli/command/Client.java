@@ -76,7 +76,7 @@ public final class Client implements AutoCloseable {
     private static Channel signedIn(Channel channel, Credentials credentials, long timeoutMillis) {
         if (credentials.user().isEmpty() || credentials.password().isEmpty()) {
             return credentials.token().isEmpty()
-                    ? channel
+                    ? ClientInterceptors.intercept(channel, SignIn.BY_CERTIFICATE)
                     : with(channel, TOKEN, credentials.token());
         }
         var signIn =

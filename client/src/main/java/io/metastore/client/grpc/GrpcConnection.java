@@ -75,7 +75,10 @@ public final class GrpcConnection implements Connection {
         headers.put(HAS_LEADER, "true");
         List<ClientInterceptor> rules = new ArrayList<>();
         rules.add(MetadataUtils.newAttachHeadersInterceptor(headers));
-        options.user().ifPresent(user -> rules.add(new SignIn(own, () -> user, this::limited)));
+        rules.add(
+                options.user()
+                        .<ClientInterceptor>map(user -> new SignIn(own, () -> user, this::limited))
+                        .orElse(SignIn.BY_CERTIFICATE));
         channel = ClientInterceptors.intercept(own, rules);
         calls = new Calls(channel, timeout);
     }

@@ -30,6 +30,29 @@ public final class SignIn implements ClientInterceptor {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
+    /**
+     * For a user without a token, whom a certificate names. A member refuses a request during which
+     * users or roles have changed, without any effect, so it is repeated.
+     */
+    public static final ClientInterceptor BY_CERTIFICATE =
+            new ClientInterceptor() {
+                @Override
+                public <Q, A> ClientCall<Q, A> interceptCall(
+                        MethodDescriptor<Q, A> method, CallOptions given, Channel next) {
+                    if (!method.getType().clientSendsOneMessage()) {
+                        return next.newCall(method, given);
+                    }
+                    return new RepeatedCall<>(
+                            () ->
+                                    new RepeatedCall.Attempt<>(
+                                            next.newCall(method, given), SignIn::usersHaveChanged));
+                }
+            };
+
+    private static boolean usersHaveChanged(Status status) {
+        return EtcdError.AUTH_OLD_REVISION.message().equals(status.getDescription());
+    }
+
     /** Knows who signs in. Any thread. */
     @FunctionalInterface
     public interface Account {
@@ -107,7 +130,7 @@ public final class SignIn implements ClientInterceptor {
             boolean rejected =
                     token != null
                             && (EtcdError.INVALID_AUTH_TOKEN.message().equals(reason)
-                                    || EtcdError.AUTH_OLD_REVISION.message().equals(reason)
+                                    || usersHaveChanged(status)
                                     || (token.isEmpty()
                                             && EtcdError.USER_EMPTY.message().equals(reason)));
             if (token != null && rejected) {
