@@ -71,7 +71,9 @@ test('a prefix goes back to an earlier revision after showing the changes', asyn
   await page.getByRole('button', {name: 'Put back to this revision'}).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('alert').getByText('This deletes 1 key that did not exist then.').waitFor();
-  await dialog.getByRole('button', {name: 'Put back 2 keys, delete 1'}).click();
+  const confirm = dialog.getByRole('button', {name: 'Put back 2 keys, delete 1'});
+  assert.match(await confirm.getAttribute('class'), /\bdanger\b/);
+  await confirm.click();
   await dialog.waitFor({state: 'detached'});
   assert.deepEqual(await Promise.all(['a', 'b', 'c'].map(name => store.get(`/back/${name}`))), ['old', 'old', null]);
 });

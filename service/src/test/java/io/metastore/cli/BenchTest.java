@@ -58,6 +58,7 @@ class BenchTest {
             value = {
                 "put --clients 0 | --clients must be at least 1",
                 "put --connections 0 | --connections must be at least 1",
+                "put --connections 100001 | --connections must be at most 100000",
                 "put --rate -1 | --rate must be 0 or more",
                 "put --rate NaN | --rate must be 0 or more",
                 "put --total 0 | --total must be at least 1",

@@ -194,7 +194,7 @@ class ContinuousBackupTest {
 
     @Test
     void undo_takes_from_the_backup_what_the_cluster_has_compacted() throws Exception {
-        tenSeconds();
+        Feed feed = tenSeconds();
         try (var server = new SoloServer()) {
             var out = new ByteArrayOutputStream();
             var both = new PrintStream(out, true, UTF_8);
@@ -253,6 +253,14 @@ class ContinuousBackupTest {
                     .as("%s", out)
                     .isZero();
             assertThat(out.toString(UTF_8)).contains("its changes are not listed", "1 key written");
+
+            feed.writer.breakOff(true);
+            feed.base();
+            feed.puts(2);
+            assertThat(commands.run(List.of("undo", "k", "--backup=" + place())))
+                    .as("%s", out)
+                    .isZero();
+            assertThat(out.toString(UTF_8)).contains("where its timeline begins");
         }
     }
 
