@@ -328,8 +328,7 @@
           <outputDirectory>${project.build.outputDirectory}/rest</outputDirectory>
           <outputFileTypeFilter>YAML</outputFileTypeFilter>
           <scanners>JAX-RS</scanners>
-          <scanPackages>io.metastore.rest</scanPackages>
-          <scanDependenciesDisable>true</scanDependenciesDisable>
+          <scanPackages>io.metastore.rest,io.metastore.result</scanPackages>
           <operationIdStrategy>PACKAGE_CLASS_METHOD</operationIdStrategy>
           <filter>io.metastore.rest.reference.GeneratedPaths</filter>
           <configProperties>${project.basedir}/src/main/openapi/generator.properties</configProperties>

@@ -5,7 +5,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
@@ -113,9 +112,6 @@ final class ArchitectureTest {
                     .mayOnlyBeAccessedByLayers("app", "connection", "grpc", "http", "rest")
                     .whereLayer("rest")
                     .mayOnlyBeAccessedByLayers("app", "console")
-                    // A command prints the same records as REST.
-                    .ignoreDependency(
-                            resideInAPackage("io.metastore.cli.."), simpleNameEndingWith("Json"))
                     .whereLayer("console")
                     .mayOnlyBeAccessedByLayers("app")
                     .whereLayer("node")
@@ -180,6 +176,7 @@ final class ArchitectureTest {
                             "engine",
                             "datadir",
                             "backup",
+                            "app",
                             "cli",
                             "continuous",
                             "copy",
@@ -398,6 +395,7 @@ final class ArchitectureTest {
                                     .and(
                                             resideOutsideOfPackages(
                                                     "io.metastore.tls..",
+                                                    "io.metastore.turns..",
                                                     "io.metastore.log..",
                                                     "io.metastore.jdk..",
                                                     "io.metastore.disk..")));

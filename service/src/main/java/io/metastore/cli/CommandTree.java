@@ -1,5 +1,6 @@
 package io.metastore.cli;
 
+import io.metastore.app.NodeRunner;
 import io.metastore.app.config.SettingException;
 import io.metastore.cli.command.ToolRunner;
 import io.metastore.cli.etcdctl.Etcdctl;

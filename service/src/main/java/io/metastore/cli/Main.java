@@ -1,5 +1,7 @@
 package io.metastore.cli;
 
+import io.metastore.app.NodeRunner;
+import io.metastore.app.QuarkusNode;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.Etcdctl;
 import io.metastore.cli.etcdctl.LeadingFlags;

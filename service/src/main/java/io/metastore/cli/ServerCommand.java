@@ -1,6 +1,8 @@
 package io.metastore.cli;
 
+import io.metastore.app.NodeRunner;
 import io.metastore.app.config.SettingException;
+import io.metastore.app.sources.SettingsResolver;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.log.LogOutputs;

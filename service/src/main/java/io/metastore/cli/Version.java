@@ -5,13 +5,8 @@ import io.metastore.level.Level;
 import io.metastore.level.ThisProgram;
 
 /** The version of this build. */
-public final class Version {
+final class Version {
     private Version() {}
-
-    /** The version of MetaStore. */
-    public static String metaStore() {
-        return ThisProgram.version();
-    }
 
     /** The output of {@code metastore version}. Tools for etcd rely on the order of its lines. */
     static String text() {
@@ -19,7 +14,7 @@ public final class Version {
         String sha = commit.isEmpty() ? "" : "Git SHA: " + commit + "\n";
         return "metastore Version: %s\netcd Version: %s\n%sJava Version: %s\nOS/Arch: %s/%s\nHighest Level: %d\n"
                 .formatted(
-                        metaStore(),
+                        ThisProgram.version(),
                         EtcdVersion.RELEASE,
                         sha,
                         System.getProperty("java.version"),

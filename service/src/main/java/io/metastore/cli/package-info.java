@@ -1,7 +1,4 @@
-/**
- * The command line: collects settings from flags, environment variables and the configuration file,
- * reports errors in them, and runs the command. Only {@code server} starts Quarkus.
- */
+/** The command line: chooses the command and runs it. Only {@code server} starts Quarkus. */
 @NullMarked
 package io.metastore.cli;
 

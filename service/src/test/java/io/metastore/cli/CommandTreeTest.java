@@ -2,6 +2,7 @@ package io.metastore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.app.NodeRunner;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;

@@ -3,6 +3,7 @@ package io.metastore.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.metastore.app.sources.Resolving;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.datadir.Conversion;
 import io.metastore.datadir.StartDirectory;

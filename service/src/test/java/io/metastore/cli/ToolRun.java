@@ -1,5 +1,6 @@
 package io.metastore.cli;
 
+import io.metastore.app.NodeRunner;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
 import java.io.IOException;

@@ -11,8 +11,8 @@ import java.util.Set;
 
 /** The flags of the server, with their variables, properties and keys in a configuration file. */
 final class SettingSurface {
-    private final Internals variables = Internals.of("cli.Variables");
-    private final Internals fileKeys = Internals.of("cli.FileKeys");
+    private final Internals variables = Internals.of("app.sources.Variables");
+    private final Internals fileKeys = Internals.of("app.sources.FileKeys");
     private final Surface surface;
 
     SettingSurface(Surface surface) {

@@ -7,6 +7,8 @@ import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import io.metastore.text.ControlCharacters;
+import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
 import java.util.Base64;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -35,7 +37,7 @@ public final class GoJson {
     /**
      * One line of JSON with its line feed.
      *
-     * @param value a message, or maps, lists, strings, numbers, booleans, bytes and null
+     * @param value a message, or records, maps, lists, strings, numbers, booleans, bytes and null
      */
     public static String line(@Nullable Object value) {
         return new GoJson(Style.GO).toLine(value);
@@ -84,6 +86,22 @@ public final class GoJson {
         return fields;
     }
 
+    /** The components of a public record, without those that are null. */
+    public static Map<String, Object> fields(Record result) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        for (RecordComponent component : result.getClass().getRecordComponents()) {
+            try {
+                Object value = component.getAccessor().invoke(result);
+                if (value != null) {
+                    fields.put(component.getName(), value);
+                }
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalArgumentException("no JSON form of " + result.getClass(), e);
+            }
+        }
+        return fields;
+    }
+
     private static Object value(FieldDescriptor field, Object value) {
         boolean unsigned =
                 field.getType() == FieldDescriptor.Type.UINT64
@@ -113,6 +131,13 @@ public final class GoJson {
     private void write(@Nullable Object value) {
         if (value instanceof Message message) {
             write(fields(message));
+        } else if (value instanceof Raw || value instanceof Unsigned) {
+            text.append(value);
+        } else if (value instanceof Record result) {
+            write(fields(result));
+        } else if (value instanceof Double number && Double.isFinite(number)) {
+            // Java would write a large one with an exponent.
+            text.append(BigDecimal.valueOf(number).toPlainString());
         } else if (value instanceof Map<?, ?> map) {
             object(map);
         } else if (value instanceof List<?> list) {

@@ -225,7 +225,25 @@ final class TopCommandTest {
                 .contains("{\"key\":\"/jobs/\\u001b[2J\\n\",\"range\":false,")
                 .contains(
                         "{\"user\":\"alice\",\"address\":\"10.0.0.7:2\",\"api\":\"rest\",\"load\":"
-                                + "{\"requests\":1.00,\"writes\":0.00,\"bytes\":12000000.00,");
+                                + "{\"requests\":1.0,\"writes\":0.0,\"bytes\":12000000,");
+    }
+
+    @Test
+    void the_prefix_can_be_a_flag() {
+        assertThat(script.run("top", "--once", "--prefix=/jobs/")).isZero();
+
+        assertThat(admin.requests)
+                .extracting(TopRequest::getPrefix)
+                .containsExactly(copyFromUtf8("/jobs/"));
+    }
+
+    @Test
+    void a_user_without_a_password_asks_again_when_users_change_during_the_request() {
+        admin.outcomes.add(EtcdError.AUTH_OLD_REVISION.toStatus());
+
+        assertThat(script.run("top", "--once")).isZero();
+
+        assertThat(admin.requests).hasSize(2);
     }
 
     @Test

@@ -1,9 +1,8 @@
 package io.metastore.node.auth;
 
 import io.metastore.api.EtcdError;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashMap;
+import io.metastore.turns.Turns;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -36,9 +35,10 @@ final class PasswordTurns {
     private final ScheduledExecutorService thread;
     private final LongSupplier nanoTime;
 
-    /** The clients that wait or pause; the next turn belongs to the first who does not pause. */
-    private final Map<String, Line> lines = new LinkedHashMap<>();
+    /** It guards the fields that change. */
+    private final Turns<BooleanSupplier> waiting = new Turns<>();
 
+    private final Map<String, Pause> pauses = new HashMap<>();
     private boolean running;
     private @Nullable Future<?> resumption;
     private final LongAdder refused = new LongAdder();
@@ -62,15 +62,14 @@ final class PasswordTurns {
     void add(String client, BooleanSupplier task) {
         boolean full;
         boolean idle;
-        synchronized (lines) {
-            Line line = lines.get(client);
-            if (line == null && lines.size() < CLIENTS_MAX) {
-                line = new Line();
-                lines.put(client, line);
-            }
-            full = line == null || line.tasks.size() >= perClientMax;
+        synchronized (waiting) {
+            int own = waiting.size(client);
+            boolean known = own > 0 || pauses.containsKey(client);
+            full =
+                    own >= perClientMax
+                            || (!known && waiting.clients() + pauses.size() >= CLIENTS_MAX);
             if (!full) {
-                line.tasks.addLast(task);
+                waiting.add(client, task);
             }
             idle = !running;
             running = true;
@@ -86,8 +85,8 @@ final class PasswordTurns {
 
     /** Tasks that wait. */
     int waiting() {
-        synchronized (lines) {
-            return lines.values().stream().mapToInt(line -> line.tasks.size()).sum();
+        synchronized (waiting) {
+            return waiting.size();
         }
     }
 
@@ -105,38 +104,51 @@ final class PasswordTurns {
     }
 
     private void next() {
-        Map.Entry<String, Line> turn;
+        String client;
         BooleanSupplier task;
-        synchronized (lines) {
-            forgetIdle();
-            turn = takeTurn();
-            if (turn == null) {
+        synchronized (waiting) {
+            long now = nanoTime.getAsLong();
+            pauses.entrySet()
+                    .removeIf(
+                            pause ->
+                                    now - pause.getValue().sinceNanos() > MEMORY_NANOS
+                                            && waiting.size(pause.getKey()) == 0);
+            client = waiting.next((one, first) -> pauseNanos(one, now) == 0);
+            if (client == null) {
+                rest(now);
                 return;
             }
-            task = turn.getValue().tasks.removeFirst();
+            task = waiting.take(client);
         }
         boolean right = task.getAsBoolean();
-        synchronized (lines) {
-            turn.getValue().ended(right, nanoTime.getAsLong());
+        synchronized (waiting) {
+            Pause last = pauses.remove(client);
+            if (!right) {
+                long millis =
+                        last == null
+                                ? PAUSE_MILLIS_MIN
+                                : Math.min(PAUSE_MILLIS_MAX, 2 * last.millis());
+                pauses.put(client, new Pause(nanoTime.getAsLong(), millis));
+            }
         }
         thread.execute(this::next);
     }
 
-    /** Returns whose turn it is. If all pause, continues later; if nobody waits, stops. */
-    private Map.@Nullable Entry<String, Line> takeTurn() {
-        long now = nanoTime.getAsLong();
-        long pauseNanos = Long.MAX_VALUE;
-        for (Map.Entry<String, Line> line : lines.entrySet()) {
-            if (!line.getValue().tasks.isEmpty()) {
-                pauseNanos = Math.min(pauseNanos, line.getValue().pauseNanos(now));
-                if (pauseNanos == 0) {
-                    Map.Entry<String, Line> turn = Map.entry(line.getKey(), line.getValue());
-                    lines.remove(turn.getKey());
-                    lines.put(turn.getKey(), turn.getValue());
-                    return turn;
-                }
-            }
-        }
+    private long pauseNanos(String client, long now) {
+        Pause pause = pauses.get(client);
+        return pause == null
+                ? 0
+                : Math.max(0, pause.sinceNanos() + pause.millis() * 1_000_000 - now);
+    }
+
+    /** If all pause, continues later; if nobody waits, stops. */
+    private void rest(long now) {
+        long pauseNanos =
+                pauses.keySet().stream()
+                        .filter(client -> waiting.size(client) > 0)
+                        .mapToLong(client -> pauseNanos(client, now))
+                        .min()
+                        .orElse(Long.MAX_VALUE);
         running = false;
         if (resumption != null) {
             resumption.cancel(false);
@@ -145,11 +157,10 @@ final class PasswordTurns {
                 pauseNanos == Long.MAX_VALUE
                         ? null
                         : thread.schedule(this::resume, pauseNanos, TimeUnit.NANOSECONDS);
-        return null;
     }
 
     private void resume() {
-        synchronized (lines) {
+        synchronized (waiting) {
             if (running) {
                 return;
             }
@@ -158,34 +169,7 @@ final class PasswordTurns {
         next();
     }
 
-    private void forgetIdle() {
-        long now = nanoTime.getAsLong();
-        lines.values().removeIf(line -> line.isIdle(now));
-    }
-
-    /** The tasks of one client. Guarded by the map. */
-    private static final class Line {
-        private final Deque<BooleanSupplier> tasks = new ArrayDeque<>();
-        private long pauseMillis;
-        private long lastEndNanos;
-
-        private void ended(boolean right, long now) {
-            lastEndNanos = now;
-            pauseMillis =
-                    right
-                            ? 0
-                            : Math.min(
-                                    PAUSE_MILLIS_MAX, Math.max(PAUSE_MILLIS_MIN, 2 * pauseMillis));
-        }
-
-        private boolean isIdle(long now) {
-            return tasks.isEmpty() && (pauseMillis == 0 || now - lastEndNanos > MEMORY_NANOS);
-        }
-
-        private long pauseNanos(long now) {
-            return Math.max(0, lastEndNanos + pauseMillis * 1_000_000 - now);
-        }
-    }
+    private record Pause(long sinceNanos, long millis) {}
 
     void setPerClientMax(int max) {
         perClientMax = max;

@@ -12,6 +12,7 @@ import io.metastore.rest.cluster.MemberStates.MemberWithState;
 import io.metastore.rest.cluster.MemberStates.Program;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.AtRevision;
+import io.metastore.result.StandbyJson;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

@@ -1,9 +1,6 @@
 package io.metastore.tls.member;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import io.metastore.turns.Turns;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,10 +11,7 @@ public final class ClientTurns {
     private final int perClientMax;
     private final long max;
 
-    /** What waits, by client. The next turn belongs to the first client. */
-    private final Map<String, Deque<Runnable>> lines = new LinkedHashMap<>();
-
-    private int count;
+    private final Turns<Runnable> waiting = new Turns<>();
 
     /**
      * All clients together may have ten times as much as one.
@@ -35,27 +29,16 @@ public final class ClientTurns {
      * @param client its IP address
      */
     public synchronized boolean offer(String client, Runnable work) {
-        Deque<Runnable> line = lines.get(client);
-        if (count >= max || (line != null && line.size() >= perClientMax)) {
+        if (waiting.size() >= max || waiting.size(client) >= perClientMax) {
             return false;
         }
-        lines.computeIfAbsent(client, added -> new ArrayDeque<>()).add(work);
-        count++;
+        waiting.add(client, work);
         return true;
     }
 
     /** Removes the next work, or returns null if there is none. */
     public synchronized @Nullable Runnable poll() {
-        if (count == 0) {
-            return null;
-        }
-        count--;
-        String client = lines.keySet().iterator().next();
-        Deque<Runnable> line = lines.remove(client);
-        Runnable work = line.remove();
-        if (!line.isEmpty()) {
-            lines.put(client, line);
-        }
-        return work;
+        String client = waiting.next((any, work) -> true);
+        return client == null ? null : waiting.take(client);
     }
 }

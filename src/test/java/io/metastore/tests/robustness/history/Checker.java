@@ -52,7 +52,7 @@ public final class Checker {
         String program = System.getProperty("e2e.checker", "");
         if (!Files.isExecutable(Path.of(program))) {
             throw new IllegalStateException(
-                    "-De2e.checker must name the program of: src/test/builders/build.sh own linearizability"
+                    "-De2e.checker must name the program that src/test/builders/build.sh own linearizability builds, not '"
                             + program
                             + "'");
         }

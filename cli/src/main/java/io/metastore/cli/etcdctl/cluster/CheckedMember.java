@@ -7,7 +7,6 @@ import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
-import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.cli.command.Client;
 import io.metastore.cli.etcdctl.cluster.Observations.Request;
 import io.metastore.cli.etcdctl.kv.KeyRange;
@@ -138,23 +137,21 @@ final class CheckedMember {
 
     /** Watches until the thread is interrupted, or the member cancels the watcher. */
     void watch() {
-        while (!Thread.currentThread().isInterrupted()) {
-            var watcher =
-                    WatchCreateRequest.newBuilder()
-                            .setKey(range.key())
-                            .setRangeEnd(range.end())
-                            .setStartRevision(watchedUpTo + 1);
-            try (var stream = new WatchStream(client, watcher.build())) {
-                for (WatchResponse next = stream.next();
-                        !next.getCanceled();
-                        next = stream.next()) {
-                    next.getEventsList().forEach(event -> seen.watched(name, event));
-                    watchedUpTo = Math.max(watchedUpTo, WatchStream.completeUpTo(next));
-                }
-                return;
-            } catch (StatusRuntimeException lost) {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
-            }
-        }
+        var watcher =
+                WatchCreateRequest.newBuilder()
+                        .setKey(range.key())
+                        .setRangeEnd(range.end())
+                        .setStartRevision(watchedUpTo + 1);
+        WatchStream.follow(
+                () -> client,
+                watcher.build(),
+                response -> {
+                    response.getEventsList().forEach(event -> seen.watched(name, event));
+                    watchedUpTo = Math.max(watchedUpTo, WatchStream.completeUpTo(response));
+                },
+                lost -> {
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+                    return !Thread.currentThread().isInterrupted();
+                });
     }
 }

@@ -8,6 +8,7 @@ import io.metastore.api.admin.ReloadSettingsResponse;
 import io.metastore.cli.output.Answer;
 import io.metastore.cli.output.GoJson;
 import io.metastore.cli.output.Lines;
+import io.metastore.result.Reloaded;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.GoDuration;
 import java.time.Duration;
@@ -27,28 +28,19 @@ record SettingsAnswer(List<Report> reports) implements Answer {
         lines.add(
                 "%s has read %s"
                         .formatted(endpoint, String.join(" and ", response.getFilesList())));
-        List<Map<String, String>> changed = new ArrayList<>();
         for (ChangedSetting each : response.getChangedList()) {
             lines.add(
                     "  changed %s from %s to %s"
                             .formatted(each.getName(), each.getPrevious(), each.getValue()));
-            Map<String, String> change = new LinkedHashMap<>();
-            change.put("name", each.getName());
-            change.put("previous", each.getPrevious());
-            change.put("value", each.getValue());
-            changed.add(change);
         }
-        if (changed.isEmpty() && response.getNeedRestartCount() == 0) {
+        if (response.getChangedCount() == 0 && response.getNeedRestartCount() == 0) {
             lines.add("  nothing has changed");
         }
         response.getNeedRestartList().forEach(name -> lines.add("  " + name + " needs a restart"));
         response.getWarningsList().forEach(warning -> lines.add("  warning: " + warning));
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("endpoint", endpoint);
-        fields.put("files", response.getFilesList());
-        fields.put("changed", changed);
-        fields.put("needRestart", response.getNeedRestartList());
-        fields.put("warnings", response.getWarningsList());
+        fields.putAll(GoJson.fields(Reloaded.of(response)));
         return new Report(lines, fields);
     }
 

@@ -2,7 +2,7 @@ package io.metastore.cli.etcdctl.context;
 
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
-import io.metastore.cli.tool.YamlFile;
+import io.metastore.input.YamlFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

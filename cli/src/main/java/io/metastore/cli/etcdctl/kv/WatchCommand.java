@@ -1,6 +1,5 @@
 package io.metastore.cli.etcdctl.kv;
 
-import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
@@ -17,20 +16,7 @@ public final class WatchCommand {
 
     private static final String DIFF = "diff";
 
-    private final Invocation call;
-    private final WatchRequests requests;
-
-    /** The first revision whose events have not been printed; 0 if no revision is known yet. */
-    private long nextRevision;
-
-    private WatchCommand(Invocation call, WatchRequests requests) {
-        this.call = call;
-        this.requests = requests;
-        this.nextRevision =
-                call.arguments().isGiven(TimeFlags.SINCE)
-                        ? PastRevision.of(call) + 1
-                        : requests.watcher().getStartRevision();
-    }
+    private WatchCommand() {}
 
     public static Command command() {
         List<Flag> flags = new ArrayList<>(WatchRequests.FLAGS);
@@ -56,44 +42,28 @@ public final class WatchCommand {
         if (call.arguments().isGiven(TimeFlags.SINCE) && call.arguments().isGiven("rev")) {
             throw CommandFailure.arguments("--since and --rev exclude each other");
         }
-        return new WatchCommand(
-                        call, WatchRequests.of(call.arguments(), call.terminal().environment()))
-                .follow();
-    }
-
-    private int follow() {
-        while (true) {
-            WatchCreateRequest watcher =
-                    requests.watcher().toBuilder()
-                            .setStartRevision(nextRevision)
-                            .setPrevKv(
-                                    requests.watcher().getPrevKv() || call.arguments().isOn(DIFF))
-                            .build();
-            try (WatchStream stream = new WatchStream(call.client(), watcher)) {
-                while (true) {
-                    received(stream.next());
-                }
-            } catch (StatusRuntimeException lost) {
-                call.reconnectAfter(lost);
-            }
+        WatchRequests requests = WatchRequests.of(call.arguments(), call.terminal().environment());
+        WatchCreateRequest.Builder watcher = requests.watcher().toBuilder();
+        if (call.arguments().isGiven(TimeFlags.SINCE)) {
+            watcher.setStartRevision(PastRevision.of(call) + 1);
         }
-    }
-
-    private void received(WatchResponse response) {
-        if (!response.getCreated() || response.getCanceled()) {
-            show(call, response);
+        if (call.arguments().isOn(DIFF)) {
+            watcher.setPrevKv(true);
         }
-        if (response.getCanceled()) {
-            throw new CommandFailure(ExitCodes.INTERRUPTED, "watch is canceled by the server");
-        }
-        long complete =
-                response.getCreated() && nextRevision <= 0
-                        ? response.getHeader().getRevision()
-                        : WatchStream.completeUpTo(response);
-        if (complete > 0) {
-            nextRevision = Math.max(nextRevision, complete + 1);
-        }
-        EventCommand.run(call, requests.command(), response);
+        WatchStream.follow(
+                call::client,
+                watcher.build(),
+                response -> {
+                    if (!response.getCreated() || response.getCanceled()) {
+                        show(call, response);
+                    }
+                    EventCommand.run(call, requests.command(), response);
+                },
+                lost -> {
+                    call.reconnectAfter(lost);
+                    return true;
+                });
+        throw new CommandFailure(ExitCodes.INTERRUPTED, "watch is canceled by the server");
     }
 
     /** Prints a response that is not only the confirmation of a request. */

@@ -18,6 +18,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** A watch stream with one watcher. One thread reads it. */
 public final class WatchStream implements AutoCloseable {
@@ -82,6 +84,44 @@ public final class WatchStream implements AutoCloseable {
                 }
                 if (response.getEventsCount() > 0) {
                     stream.requestProgress();
+                }
+            }
+        }
+    }
+
+    /**
+     * Passes on the responses for a watcher until it is canceled. After a lost connection, it goes
+     * on after the last revision that was complete.
+     *
+     * @param again prepares the next attempt, or returns false to end
+     */
+    public static void follow(
+            Supplier<Client> client,
+            WatchCreateRequest watcher,
+            Consumer<WatchResponse> responses,
+            Predicate<StatusRuntimeException> again) {
+        long next = watcher.getStartRevision();
+        while (true) {
+            try (var stream =
+                    new WatchStream(
+                            client.get(), watcher.toBuilder().setStartRevision(next).build())) {
+                while (true) {
+                    WatchResponse response = stream.next();
+                    long complete =
+                            response.getCreated() && next <= 0
+                                    ? response.getHeader().getRevision()
+                                    : completeUpTo(response);
+                    if (complete > 0) {
+                        next = Math.max(next, complete + 1);
+                    }
+                    responses.accept(response);
+                    if (response.getCanceled()) {
+                        return;
+                    }
+                }
+            } catch (StatusRuntimeException lost) {
+                if (!again.test(lost)) {
+                    return;
                 }
             }
         }

@@ -7,11 +7,10 @@ import io.metastore.cli.output.Answer;
 import io.metastore.cli.output.GoJson;
 import io.metastore.cli.output.Lines;
 import io.metastore.cli.tool.TextTable;
+import io.metastore.result.TopJson;
 import io.metastore.text.ByteSize;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** The prefixes that take the most space. Its JSON has the fields of the HTTP interface. */
 record SpaceAnswer(SpaceResponse message) implements Answer {
@@ -59,31 +58,6 @@ record SpaceAnswer(SpaceResponse message) implements Answer {
 
     @Override
     public String json(boolean hex) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("complete", message.getComplete());
-        fields.put("approximate", message.getApproximate());
-        fields.put("revision", message.getRevision());
-        fields.put("readBytes", message.getReadBytes());
-        fields.put("total", fields(message.getTotal()));
-        fields.put(
-                "prefixes", message.getPrefixesList().stream().map(SpaceAnswer::prefix).toList());
-        fields.put("cut", message.getCut());
-        return GoJson.readableLine(fields);
-    }
-
-    private static Map<String, Object> prefix(PrefixSpace row) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("prefix", row.getPrefix());
-        fields.put("space", fields(row.getSpace()));
-        return fields;
-    }
-
-    private static Map<String, Object> fields(Space space) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("keys", space.getKeys());
-        fields.put("liveBytes", space.getLiveBytes());
-        fields.put("versions", space.getVersions());
-        fields.put("historyBytes", space.getHistoryBytes());
-        return fields;
+        return GoJson.readableLine(TopJson.of(message));
     }
 }

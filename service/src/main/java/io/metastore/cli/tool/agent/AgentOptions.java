@@ -4,10 +4,15 @@ import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.Console;
+import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.Health;
 import io.metastore.copy.Site;
+import io.metastore.copy.StatusServer;
+import io.metastore.text.Reasons;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -46,10 +51,24 @@ public final class AgentOptions {
 
     /** Null without {@code --listen-metrics-url}. */
     public @Nullable StatusServer serve(Health status, AgentLog log) {
-        StatusServer server = StatusServer.at(listen, status);
-        if (server != null) {
-            log.log("serving /metrics and /readyz on port " + server.port());
+        if (listen == null) {
+            return null;
         }
-        return server;
+        if (!"http".equals(listen.getScheme())
+                || listen.getHost() == null
+                || listen.getPort() < 0
+                || listen.getPort() > 0xffff) {
+            throw new ToolUsageException(
+                    "--listen-metrics-url: expected a URL such as http://127.0.0.1:2381");
+        }
+        try {
+            var server =
+                    new StatusServer(
+                            new InetSocketAddress(listen.getHost(), listen.getPort()), status);
+            log.log("serving /metrics and /readyz on port " + server.port());
+            return server;
+        } catch (IOException e) {
+            throw new ToolFailure("cannot listen on %s: %s".formatted(listen, Reasons.of(e)), e);
+        }
     }
 }

@@ -6,7 +6,7 @@ import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.copy.follower.FollowerStatus;
-import io.metastore.rest.cluster.StandbyJson;
+import io.metastore.result.StandbyJson;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;

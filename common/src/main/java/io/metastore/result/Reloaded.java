@@ -1,0 +1,28 @@
+package io.metastore.result;
+
+import io.metastore.api.admin.ReloadSettingsResponse;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/** What a member has found in its configuration files. */
+public record Reloaded(
+        List<String> files,
+        List<ChangedSetting> changed,
+        @Schema(description = "The settings that differ, but change only at a start.")
+                List<String> needRestart,
+        List<String> warnings) {
+    public record ChangedSetting(String name, String previous, String value) {}
+
+    public static Reloaded of(ReloadSettingsResponse response) {
+        return new Reloaded(
+                response.getFilesList(),
+                response.getChangedList().stream()
+                        .map(
+                                one ->
+                                        new ChangedSetting(
+                                                one.getName(), one.getPrevious(), one.getValue()))
+                        .toList(),
+                response.getNeedRestartList(),
+                response.getWarningsList());
+    }
+}

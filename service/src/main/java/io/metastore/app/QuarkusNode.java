@@ -1,0 +1,80 @@
+package io.metastore.app;
+
+import io.metastore.app.config.SettingException;
+import io.metastore.app.reload.ReloadSignal;
+import io.metastore.app.sources.ServerSettings;
+import io.metastore.app.start.StartChecks;
+import io.metastore.disk.library.UnpackedLibrary;
+import io.metastore.log.LogOutputs;
+import io.metastore.log.LogSettings;
+import io.metastore.log.Occasional;
+import io.quarkus.runtime.LaunchMode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jboss.logging.Logger;
+
+/** Runs a node in this process. */
+public final class QuarkusNode implements NodeRunner {
+    private static final int FAILURE = 1;
+    private static final Logger LOG = Logger.getLogger(QuarkusNode.class);
+
+    @Override
+    public int run(ServerSettings settings) {
+        boolean signals = ReloadSignal.handle();
+        settings.properties().forEach(System::setProperty);
+        if (LaunchMode.current() != LaunchMode.DEVELOPMENT) {
+            System.setProperty("quarkus.log.console.enabled", "false");
+            writeLog(settings.node().logging());
+        }
+        StartLine.of(settings.node()).to(LOG);
+        for (String warning : settings.warnings()) {
+            LOG.warn(warning);
+        }
+        try {
+            new StartChecks(settings.origins()).run(settings.node());
+            DirectoryGuard.prepare(settings.node());
+            UnpackedLibrary.loadForMember(settings.node().member().dataDirectory());
+        } catch (RuntimeException e) {
+            return failed(StartFailure.explain(e));
+        }
+        if (!signals && settings.files().configFile() != null && !ReloadSignal.reclaim()) {
+            LOG.info("this process does not receive SIGHUP; use metastore settings reload");
+        }
+        var exitCode = new AtomicInteger();
+        var startFailure = new AtomicReference<Throwable>();
+        NodeApplication.run(
+                settings.node(),
+                settings.files(),
+                (code, cause) -> {
+                    startFailure.set(cause);
+                    stopped(code, cause, exitCode);
+                });
+        StoppedRepair.run(settings.node(), startFailure.get());
+        return exitCode.get();
+    }
+
+    private static void writeLog(LogSettings settings) {
+        try {
+            LogOutputs.install(settings);
+            LogOutputs.paceRequests(
+                    () -> new Occasional(Duration.ofSeconds(10), System::nanoTime)::takeTurn);
+        } catch (IOException e) {
+            throw new SettingException("log-outputs: cannot write to " + e.getMessage());
+        }
+    }
+
+    private void stopped(int code, Throwable cause, AtomicInteger exitCode) {
+        if (cause == null) {
+            exitCode.set(code);
+        } else {
+            exitCode.set(failed(StartFailure.explain(cause)));
+        }
+    }
+
+    private static int failed(String reason) {
+        LOG.fatal("the server did not start: " + reason);
+        return FAILURE;
+    }
+}

@@ -1,0 +1,45 @@
+package io.metastore.app.sources;
+
+import java.util.Locale;
+import java.util.Map;
+
+/** Maps the keys of etcd's configuration file to settings. Ignores case. */
+final class FileKeys {
+    /** Prefixes that turn the keys of a section into flag names. */
+    private static final Map<String, String> SECTIONS =
+            Map.of(
+                    "client-transport-security", "",
+                    "peer-transport-security", "peer-",
+                    "socket-options", "socket-",
+                    "discovery-config", "discovery-",
+                    "discovery-config.client", "discovery-",
+                    "discovery-config.client.secure", "discovery-",
+                    "discovery-config.client.auth", "discovery-");
+
+    /** Keys in sections that differ from the flag's name. */
+    private static final Map<String, String> RENAMED =
+            Map.of(
+                    "client-transport-security.allowed-cn", "client-cert-allowed-cn",
+                    "client-transport-security.allowed-hostname", "client-cert-allowed-hostname",
+                    "peer-transport-security.allowed-cn", "peer-cert-allowed-cn",
+                    "peer-transport-security.allowed-hostname", "peer-cert-allowed-hostname",
+                    "discovery-config.client.auth.username", "discovery-user");
+
+    private FileKeys() {}
+
+    /** Whether a key is a section. */
+    static boolean isSection(String key) {
+        return SECTIONS.containsKey(key.toLowerCase(Locale.ROOT));
+    }
+
+    /** The name of the setting, if it exists. Sections and keys are separated by dots. */
+    static String setting(String key) {
+        String plain = key.toLowerCase(Locale.ROOT);
+        int dot = plain.lastIndexOf('.');
+        if (dot < 0) {
+            return plain;
+        }
+        String flag = SECTIONS.getOrDefault(plain.substring(0, dot), "") + plain.substring(dot + 1);
+        return RENAMED.getOrDefault(plain, flag);
+    }
+}

@@ -1,0 +1,56 @@
+package io.metastore.app.sources;
+
+import io.metastore.app.config.Setting;
+import io.metastore.app.config.SettingException;
+import io.metastore.app.config.SettingsTable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the override file. It has only reloadable settings, so all of it is always in effect. */
+final class Overrides {
+    static final String FILE = "override-file";
+
+    private Overrides() {}
+
+    static SettingSource read(Path file) {
+        if (Files.notExists(file)) {
+            return new SettingSource(Map.of(), List.of());
+        }
+        // Opening a pipe would block.
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new SettingException("%s: %s is no regular file".formatted(FILE, file));
+        }
+        return reloadable(ConfigFile.read(FILE, file));
+    }
+
+    /** The same for values by name that are in no file yet. */
+    static SettingSource of(Map<String, String> values) {
+        Map<String, GivenSetting> given = new LinkedHashMap<>();
+        values.forEach(
+                (name, text) -> {
+                    Setting setting =
+                            SettingsTable.find(name)
+                                    .orElseThrow(
+                                            () -> new SettingException("unknown setting " + name));
+                    given.put(name, GivenSetting.of(setting, text, "the request"));
+                });
+        return reloadable(new SettingSource(given, List.of()));
+    }
+
+    private static SettingSource reloadable(SettingSource source) {
+        source.settings()
+                .forEach(
+                        (name, given) -> {
+                            if (!SettingsTable.all().contains(given.setting())
+                                    || !given.setting().isReloadable()) {
+                                throw new SettingException(
+                                        "%s (from %s) is not reloadable, so it does not belong in the %s"
+                                                .formatted(name, given.origin(), FILE));
+                            }
+                        });
+        return source;
+    }
+}

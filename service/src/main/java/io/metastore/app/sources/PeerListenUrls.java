@@ -1,0 +1,83 @@
+package io.metastore.app.sources;
+
+import io.metastore.address.UrlHosts;
+import io.metastore.app.config.SettingsTable;
+import io.metastore.app.config.UnixSocket;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.URI;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Derives the address for peers from the advertised peer URLs if there is no listen-peer-urls,
+ * because {@code member add} does not print one. The member listens on the advertised address if
+ * this machine has it, and otherwise on all interfaces at that port.
+ */
+final class PeerListenUrls {
+    private static final String LISTEN = "listen-peer-urls";
+    private static final String ADVERTISE = "initial-advertise-peer-urls";
+    private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|\\[.*]");
+
+    private PeerListenUrls() {}
+
+    /** Adds the setting, or a warning if the given settings do not match. */
+    static void complete(Map<String, GivenSetting> settings, List<String> warnings) {
+        GivenSetting advertised = settings.get(ADVERTISE);
+        GivenSetting listen = settings.get(LISTEN);
+        if (advertised == null) {
+            return;
+        }
+        if (listen == null) {
+            String urls =
+                    Arrays.stream(advertised.value().split(",", -1))
+                            .map(PeerListenUrls::local)
+                            .distinct()
+                            .collect(Collectors.joining(","));
+            settings.put(
+                    LISTEN,
+                    GivenSetting.of(SettingsTable.named(LISTEN), urls, advertised.origin()));
+        } else if (!ports(listen).stream().anyMatch(ports(advertised)::contains)) {
+            warnings.add(
+                    ("other members connect to %s (from %s), but this one listens on %s (from %s);"
+                                    + " they cannot reach it unless something forwards the port")
+                            .formatted(
+                                    advertised.value(),
+                                    advertised.origin(),
+                                    listen.value(),
+                                    listen.origin()));
+        }
+    }
+
+    private static List<Integer> ports(GivenSetting urls) {
+        return Arrays.stream(urls.value().split(",", -1))
+                .map(url -> UrlHosts.port(URI.create(url)))
+                .toList();
+    }
+
+    private static String local(String text) {
+        URI url = URI.create(text);
+        return UnixSocket.is(url) || isLocal(UrlHosts.host(url))
+                ? text
+                : "%s://0.0.0.0:%d".formatted(url.getScheme(), UrlHosts.port(url));
+    }
+
+    private static boolean isLocal(String host) {
+        try {
+            return host.equals("localhost")
+                    || (ADDRESS.matcher(host).matches() && has(InetAddress.getByName(host)));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static boolean has(InetAddress address) throws IOException {
+        return address.isLoopbackAddress()
+                || address.isAnyLocalAddress()
+                || NetworkInterface.getByInetAddress(address) != null;
+    }
+}

@@ -1,0 +1,76 @@
+package io.metastore.app.sources;
+
+import io.metastore.app.config.AccessWarnings;
+import io.metastore.app.config.CipherSuiteNames;
+import io.metastore.app.config.NodeConfig;
+import io.metastore.app.config.NodeConfigMapping;
+import io.metastore.app.config.QuarkusProperties;
+import io.metastore.app.config.UrlList;
+import io.metastore.app.reload.SettingsFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The validated settings of a server.
+ *
+ * @param node the settings
+ * @param origins the source of each given setting, by name
+ * @param properties configuration properties for Quarkus
+ * @param warnings warnings to log
+ * @param files what a reload reads
+ */
+public record ServerSettings(
+        NodeConfig node,
+        Map<String, String> origins,
+        Map<String, String> properties,
+        List<String> warnings,
+        SettingsFiles files) {
+    public ServerSettings {
+        origins = Map.copyOf(origins);
+        properties = Map.copyOf(properties);
+        warnings = List.copyOf(warnings);
+    }
+
+    /** Makes the settings from canonical values by name. */
+    static ServerSettings of(
+            Map<String, String> values, Map<String, String> origins, List<String> warnings) {
+        NodeConfig node = NodeConfigMapping.from(values);
+        return new ServerSettings(
+                node,
+                origins,
+                QuarkusProperties.of(node),
+                withUnserved(node, values, warnings),
+                SettingsFiles.NONE);
+    }
+
+    /** The same settings, and how to read them again. */
+    ServerSettings from(
+            @Nullable Path configFile, @Nullable Path overrideFile, SettingsFiles.Reader reader) {
+        return new ServerSettings(
+                node,
+                origins,
+                properties,
+                warnings,
+                new SettingsFiles(configFile, overrideFile, reader, warnings));
+    }
+
+    private static List<String> withUnserved(
+            NodeConfig node, Map<String, String> values, List<String> warnings) {
+        List<String> all = new ArrayList<>(warnings);
+        CipherSuiteNames.disabled(List.of(values.getOrDefault("cipher-suites", "").split(",")))
+                .forEach(suite -> all.add("cipher-suites: this Java has disabled " + suite));
+        if (values.containsKey("cert-file") || values.containsKey("auto-tls")) {
+            node.urls().listenClientOrHttp().stream()
+                    .filter(url -> !UrlList.isSecure(url))
+                    .map(
+                            "%s does not use TLS, although there is a certificate; use https"
+                                    ::formatted)
+                    .forEach(all::add);
+        }
+        all.addAll(AccessWarnings.of(values));
+        return all;
+    }
+}

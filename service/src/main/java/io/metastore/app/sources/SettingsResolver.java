@@ -1,0 +1,192 @@
+package io.metastore.app.sources;
+
+import io.metastore.app.config.FeatureGates;
+import io.metastore.app.config.Setting;
+import io.metastore.app.config.SettingException;
+import io.metastore.app.config.SettingsTable;
+import io.metastore.app.reload.SettingsFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Merges the sources of settings. A configuration file replaces all others. Otherwise, the order of
+ * precedence is: flags, {@code metastore.*} system properties, {@code METASTORE_*} variables,
+ * {@code ETCD_*} variables. The override file comes before all of them.
+ */
+public final class SettingsResolver {
+    private static final String FILE = "config-file";
+
+    private final boolean reloading;
+    private final List<String> warnings = new ArrayList<>();
+    private @Nullable Path configFile;
+    private @Nullable Path overrideFile;
+
+    private SettingsResolver(boolean reloading) {
+        this.reloading = reloading;
+    }
+
+    /**
+     * Resolves the settings of a server.
+     *
+     * @param arguments flags
+     * @param environment variables of the process
+     * @param properties system properties
+     * @throws SettingException for the first invalid setting
+     */
+    public static ServerSettings resolve(
+            List<String> arguments,
+            Map<String, String> environment,
+            Map<String, String> properties) {
+        return new SettingsResolver(false).resolve(arguments, environment, properties, null);
+    }
+
+    /**
+     * @param overrides stand in for the content of the override file
+     */
+    private ServerSettings resolve(
+            List<String> arguments,
+            Map<String, String> environment,
+            Map<String, String> properties,
+            @Nullable Map<String, String> overrides) {
+        var merged = merge(arguments, environment, properties);
+        override(merged, overrides);
+        ExperimentalSettings.replace(merged, warnings);
+        merged.values().forEach(this::judge);
+        linesForPrograms(merged);
+        var expanded = ShortForms.expand(merged);
+        PeerListenUrls.complete(expanded, warnings);
+        Map<String, String> values = new LinkedHashMap<>();
+        Map<String, String> origins = new LinkedHashMap<>();
+        expanded.forEach(
+                (name, given) -> {
+                    values.put(name, given.value());
+                    origins.put(name, given.origin());
+                });
+        if (configFile != null) {
+            // As in etcd, a file with listen addresses does not need advertised ones.
+            Setting advertised = SettingsTable.named("advertise-client-urls");
+            values.putIfAbsent(advertised.name(), advertised.defaultText());
+        }
+        return ServerSettings.of(values, origins, warnings)
+                .from(
+                        configFile,
+                        overrideFile,
+                        other -> {
+                            ServerSettings again =
+                                    new SettingsResolver(true)
+                                            .resolve(arguments, environment, properties, other);
+                            return new SettingsFiles.Reading(again.node(), again.warnings());
+                        });
+    }
+
+    /** An empty value stays, so that the default replaces a flag, and an experimental one too. */
+    private void override(
+            Map<String, GivenSetting> merged, @Nullable Map<String, String> overrides) {
+        GivenSetting file = merged.get(Overrides.FILE);
+        if (file != null && !file.value().isEmpty()) {
+            overrideFile = Path.of(file.value());
+            SettingSource content =
+                    overrides == null ? Overrides.read(overrideFile) : Overrides.of(overrides);
+            warnings.addAll(content.warnings());
+            merged.putAll(content.settings());
+        }
+    }
+
+    private Map<String, GivenSetting> merge(
+            List<String> arguments,
+            Map<String, String> environment,
+            Map<String, String> properties) {
+        SettingSource flags = Flags.parse(arguments);
+        GivenSetting file = flags.settings().get(FILE);
+        if (file == null) {
+            file = fileVariable(environment);
+        }
+        if (file != null && !file.value().isEmpty()) {
+            configFile = Path.of(file.value());
+            SettingSource content = ConfigFile.read(FILE, configFile);
+            // A failed template leaves such a file, which would reset all settings.
+            if (reloading
+                    && content.settings().values().stream()
+                            .allMatch(given -> given.value().isEmpty())) {
+                throw new SettingException("%s has no settings".formatted(configFile));
+            }
+            warnings.addAll(content.warnings());
+            return new LinkedHashMap<>(content.settings());
+        }
+        Map<String, GivenSetting> merged = new LinkedHashMap<>();
+        SettingSource etcd = Variables.etcd(environment);
+        warnings.addAll(etcd.warnings());
+        Stream.of(etcd, Variables.own(environment), properties(properties), flags)
+                .forEach(source -> merged.putAll(source.settings()));
+        merged.values().removeIf(given -> given.value().isEmpty());
+        return merged;
+    }
+
+    /** Users who choose etcd's logger expect its default format, which is JSON. */
+    private static void linesForPrograms(Map<String, GivenSetting> merged) {
+        GivenSetting logger = merged.get("logger");
+        if (logger != null) {
+            Setting format = SettingsTable.named("log-format");
+            merged.putIfAbsent(format.name(), GivenSetting.of(format, "json", logger.origin()));
+        }
+    }
+
+    private static GivenSetting fileVariable(Map<String, String> environment) {
+        Setting setting = SettingsTable.named(FILE);
+        for (String prefix : List.of(Variables.OWN_PREFIX, Variables.ETCD_PREFIX)) {
+            String variable = setting.variable(prefix);
+            String value = environment.getOrDefault(variable, "");
+            if (!value.isEmpty()) {
+                return GivenSetting.of(setting, value, "environment variable " + variable);
+            }
+        }
+        return null;
+    }
+
+    private static SettingSource properties(Map<String, String> properties) {
+        Map<String, GivenSetting> given = new LinkedHashMap<>();
+        for (Setting setting : SettingsTable.all()) {
+            String value = properties.get(setting.property());
+            if (value != null) {
+                String origin = "system property " + setting.property();
+                given.put(setting.name(), GivenSetting.of(setting, value, origin));
+            }
+        }
+        return new SettingSource(given, List.of());
+    }
+
+    private void judge(GivenSetting given) {
+        Setting setting = given.setting();
+        if (setting.name().equals("feature-gates")) {
+            FeatureGates.parse(given.value(), given.origin());
+        }
+        if (setting.isDefault(given.value())) {
+            return;
+        }
+        switch (setting.status()) {
+            case EFFECTIVE, RELOADABLE -> {}
+            case ACCEPTED ->
+                    warnings.add(
+                            "%s (from %s) has no effect: %s"
+                                    .formatted(setting.name(), given.origin(), setting.meaning()));
+            case BLOCKED, REMOVED ->
+                    throw new SettingException(
+                            "%s (from %s) cannot be ignored safely: %s"
+                                    .formatted(setting.name(), given.origin(), missing(setting)));
+        }
+    }
+
+    private static String missing(Setting setting) {
+        return switch (setting.topic()) {
+            case DISCOVERY ->
+                    "this version cannot use a discovery service; use --initial-cluster or"
+                            + " --discovery-srv";
+            default -> "this version does not support it; start without it";
+        };
+    }
+}

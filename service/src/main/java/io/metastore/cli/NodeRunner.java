@@ -1,7 +1,0 @@
-package io.metastore.cli;
-
-/** Runs a node until it is stopped. */
-interface NodeRunner {
-    /** Returns the exit code after the node has stopped. Errors have been printed. */
-    int run(ServerSettings settings);
-}
