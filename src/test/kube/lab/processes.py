@@ -1,4 +1,5 @@
 """Programs that run in the background in a network namespace, known by their process ids."""
+import contextlib
 import os
 import pathlib
 import signal
@@ -48,12 +49,14 @@ class Processes:
         for name, pid in self.started():
             if names and name not in names:
                 continue
-            os.kill(pid, signal.SIGTERM)
-            until = time.monotonic() + STOP_SECONDS
-            while self._runs(pid):
-                if time.monotonic() > until:
-                    os.kill(pid, signal.SIGKILL)
-                time.sleep(0.1)
+            # It may end by itself when one that it needs has ended.
+            with contextlib.suppress(ProcessLookupError):
+                os.kill(pid, signal.SIGTERM)
+                until = time.monotonic() + STOP_SECONDS
+                while self._runs(pid):
+                    if time.monotonic() > until:
+                        os.kill(pid, signal.SIGKILL)
+                    time.sleep(0.1)
 
     @staticmethod
     def _runs(pid):
