@@ -55,8 +55,9 @@ public final class DataDirectoryCheck {
      * @throws DataDirectoryException if the directory of {@code --wal-dir} has no log
      */
     public DataDirectoryCheck(Path directory, Path temporary, ProgressListener progress) {
-        Optional<Path> wal = new LogPlace(directory).elsewhere();
-        wal.ifPresent(new LogPlace(directory)::check);
+        var place = new LogPlace(directory, memberDirectory(directory));
+        Optional<Path> wal = place.elsewhere();
+        wal.ifPresent(place::check);
         this.member = wal.orElse(memberDirectory(directory));
         this.state = memberDirectory(directory).resolve("state");
         this.temporary = temporary;

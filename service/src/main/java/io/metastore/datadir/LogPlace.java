@@ -42,9 +42,14 @@ public final class LogPlace {
      * @param data the directory of {@code --data-dir}
      */
     public LogPlace(Path data) {
+        this(data, data.resolve("member"));
+    }
+
+    /** For a user who may have named {@code member} itself, or a copy of it. */
+    LogPlace(Path data, Path member) {
         this.data = data.toAbsolutePath().normalize();
-        this.member = this.data.resolve("member");
-        this.file = member.resolve(NAME);
+        this.member = member.toAbsolutePath().normalize();
+        this.file = this.member.resolve(NAME);
     }
 
     /** The directory of the log, unless that is {@code member}. */

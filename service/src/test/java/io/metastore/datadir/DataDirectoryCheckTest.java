@@ -288,6 +288,8 @@ class DataDirectoryCheckTest {
         Files.writeString(member.resolve("wal-dir"), wal + "\n");
         assertThat(DataDirectoryCheck.isDataDirectory(directory)).isTrue();
         assertGood();
+        var fromInside = new DataDirectoryCheck(member, temporary, (what, at, of) -> {});
+        assertThat(fromInside.run().isGood()).isTrue();
 
         damage(batch -> batch.delete(Keyspace.LATEST, "b".getBytes(UTF_8)));
         assertThat(problems("state")).isNotEmpty();
