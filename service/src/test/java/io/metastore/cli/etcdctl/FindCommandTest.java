@@ -46,7 +46,7 @@ final class FindCommandTest {
             assertThat(script.run("find", "-l", "app=web", "--rev=3")).isZero();
             assertThat(script.out()).isEqualTo("/p/a\n/p/b\n");
 
-            assertThat(script.run("find", "web", "/p/b")).isZero();
+            assertThat(script.run("find", "p", "/p/b")).isZero();
             assertThat(script.out()).contains("/p/b").doesNotContain("/p/a");
 
             for (String command :
