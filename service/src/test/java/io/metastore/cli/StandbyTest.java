@@ -306,14 +306,19 @@ final class StandbyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10000, 0", "10001, 3"})
-    void status_fails_for_a_standby_that_is_merely_behind(long lagMillis, int code) {
+    @CsvSource({
+        "STANDBY, 10000, 0, 10.0 s and 0 revisions",
+        "STANDBY, 10001, 3, 10.0 s and 0 revisions",
+        "LOADING, 0, 3, loading"
+    })
+    void status_fails_for_a_standby_that_is_merely_behind(
+            Mode mode, long lagMillis, int code, String text) {
         var status =
                 StandbyStatusResponse.newBuilder()
                         .setImportBytesMax(1)
                         .setLagMillis(lagMillis)
                         .setFollowing(true);
-        status.getStateBuilder().setMode(Mode.STANDBY);
+        status.getStateBuilder().setMode(mode);
         var admin =
                 new AdminGrpc.AdminImplBase() {
                     @Override
@@ -328,7 +333,7 @@ final class StandbyTest {
             assertThat(tool.run("standby", "status", "--endpoints", member.endpoint()))
                     .as(tool.err())
                     .isEqualTo(code);
-            assertThat(tool.out()).contains("10.0 s and 0 revisions");
+            assertThat(tool.out()).contains(text);
         }
     }
 

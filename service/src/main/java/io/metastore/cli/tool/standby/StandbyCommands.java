@@ -30,7 +30,7 @@ public final class StandbyCommands {
                                         "Shows whether a cluster is a primary or a standby, and how far it is behind.",
                                         StandbyCommands::status)
                                 .explained(
-                                        "The exit code is 3 if a standby is more than 10 s behind, or cannot follow any more.")
+                                        "The exit code is 3 if a standby loads its first copy, is more than 10 s behind, or cannot follow any more.")
                                 .with(Form.FLAG),
                         SwitchCommand.command(),
                         PromoteCommand.command(),

@@ -20,13 +20,13 @@ final class StandbyText {
         return state.getMode().name().toLowerCase(Locale.ROOT);
     }
 
-    /** False for a standby that has given up or is far behind. */
+    /** False for a standby that has given up, is far behind, or lacks its first copy. */
     static boolean keepsUp(StandbyStatusResponse status) {
         StandbyState state = status.getState();
         return state.getMode() == Mode.PRIMARY
                 || (state.getObstacle().isEmpty()
-                        && (state.getMode() == Mode.LOADING
-                                || status.getLagMillis() <= FollowerStatus.LAG_MILLIS_MAX));
+                        && state.getMode() != Mode.LOADING
+                        && status.getLagMillis() <= FollowerStatus.LAG_MILLIS_MAX);
     }
 
     static String lag(StandbyStatusResponse status) {
