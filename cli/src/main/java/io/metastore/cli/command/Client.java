@@ -76,7 +76,7 @@ public final class Client implements AutoCloseable {
     private static Channel signedIn(Channel channel, Credentials credentials, long timeoutMillis) {
         if (credentials.user().isEmpty() || credentials.password().isEmpty()) {
             return credentials.token().isEmpty()
-                    ? ClientInterceptors.intercept(channel, SignIn.BY_CERTIFICATE)
+                    ? channel
                     : with(channel, TOKEN, credentials.token());
         }
         var signIn =

@@ -91,6 +91,16 @@ final class GrpcConnectionTest {
     }
 
     @Test
+    void a_write_without_a_token_is_repeated_when_users_change_meanwhile() {
+        one.failure = EtcdError.AUTH_OLD_REVISION.toStatus();
+        try (GrpcConnection connection = new GrpcConnection(options(one))) {
+            assertThatThrownBy(() -> await(connection.txn(WRITE)))
+                    .isInstanceOf(ExecutionException.class);
+        }
+        assertThat(one.txns.get()).isGreaterThan(1);
+    }
+
+    @Test
     void a_wrong_password_is_reported_at_once() {
         ConnectionOptions user = options(one).withUser("root", "");
         try (GrpcConnection connection = new GrpcConnection(user)) {

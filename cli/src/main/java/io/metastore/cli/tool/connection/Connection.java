@@ -2,6 +2,7 @@ package io.metastore.cli.tool.connection;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
@@ -60,13 +61,15 @@ public final class Connection implements AutoCloseable {
         this.hasCertificate = hasCertificate;
         this.network = network;
         this.channel = builder.build();
-        this.signedIn = user.map(known -> signedIn(channel, known)).orElse(channel);
+        this.signedIn =
+                ClientInterceptors.intercept(
+                        channel, user.map(this::signIn).orElse(SignIn.BY_CERTIFICATE));
     }
 
-    private static Channel signedIn(Channel channel, SignIn.Account user) {
+    private ClientInterceptor signIn(SignIn.Account user) {
         Supplier<CallOptions> limited =
                 () -> CallOptions.DEFAULT.withDeadlineAfter(SIGN_IN_SECONDS_MAX, TimeUnit.SECONDS);
-        return ClientInterceptors.intercept(channel, new SignIn(channel, user, limited));
+        return new SignIn(channel, user, limited);
     }
 
     public Endpoint endpoint() {
