@@ -1,5 +1,6 @@
 package io.metastore.tests.cluster;
 
+import io.metastore.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

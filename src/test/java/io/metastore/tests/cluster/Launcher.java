@@ -1,5 +1,6 @@
 package io.metastore.tests.cluster;
 
+import io.metastore.Ports;
 import io.metastore.tests.cluster.MemberConfig.Directories;
 import io.metastore.tests.cluster.MemberConfig.Endpoints;
 import java.io.IOException;

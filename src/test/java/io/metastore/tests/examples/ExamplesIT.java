@@ -2,9 +2,9 @@ package io.metastore.tests.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.Ports;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.cluster.Cluster;
-import io.metastore.tests.cluster.Ports;
 import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;

@@ -3,9 +3,9 @@ package io.metastore.tests.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.metastore.Ports;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Launcher;
-import io.metastore.tests.cluster.Ports;
 import io.metastore.tests.cluster.Product;
 import io.metastore.tests.junit.OnCluster;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.metastore.tests.tools;
 
+import io.metastore.Ports;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Member;
-import io.metastore.tests.cluster.Ports;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

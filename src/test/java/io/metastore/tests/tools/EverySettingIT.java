@@ -2,8 +2,8 @@ package io.metastore.tests.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.Ports;
 import io.metastore.tests.client.Await;
-import io.metastore.tests.cluster.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.metastore.tests.tools;
 
+import io.metastore.Ports;
 import io.metastore.tests.client.Await;
-import io.metastore.tests.cluster.Ports;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;

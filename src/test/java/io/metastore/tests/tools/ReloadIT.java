@@ -4,6 +4,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.metastore.Ports;
 import io.metastore.api.admin.LogLevelRequest;
 import io.metastore.api.admin.SettingsGrpc;
 import io.metastore.api.admin.VersionRequest;
@@ -19,7 +20,6 @@ import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
-import io.metastore.tests.cluster.Ports;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
