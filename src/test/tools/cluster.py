@@ -13,7 +13,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, Self
 
-from members import Failure, Member, process_state
+from members import Failure, Member
 from report import Report
 
 COMMAND_SECONDS_MAX = 3600
@@ -56,8 +56,9 @@ def output(command: Sequence[object], seconds: float = COMMAND_SECONDS_MAX) -> s
 
 
 def cpu_seconds(pid: int) -> float:
-    user, system = process_state(pid)[11:13]
-    return (int(user) + int(system)) / os.sysconf("SC_CLK_TCK")
+    """From the clock of the process, which is far more precise than the ticks in /proc."""
+    # The ID that clock_getcpuclockid gives on Linux.
+    return time.clock_gettime(~pid << 3 | 2)
 
 
 class Cluster:

@@ -113,8 +113,10 @@ class Member:
             time.sleep(POLL_SECONDS)
 
     def resident_bytes(self, peak: bool = False) -> int:
-        status = Path(f"/proc/{self.pid()}/status").read_text()
-        return 1024 * int(status.split("VmHWM:" if peak else "VmRSS:")[1].split()[0])
+        return self.memory_bytes("VmHWM" if peak else "VmRSS")
+
+    def memory_bytes(self, field: str) -> int:
+        return 1024 * int(Path(f"/proc/{self.pid()}/status").read_text().split(f"{field}:")[1].split()[0])
 
     def disk_bytes(self) -> int:
         # It counts a linked file once, and fails if a file vanishes meanwhile.

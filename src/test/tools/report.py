@@ -7,6 +7,8 @@ import sys
 import time
 from pathlib import Path
 
+Interval = tuple[float, float]
+
 
 @dataclasses.dataclass(frozen=True)
 class Row:
@@ -22,18 +24,20 @@ def number(value: float) -> str:
     return f"{value:,.0f}" if abs(value) >= 100 else f"{value:.3g}"
 
 
-def cell(values: list[float], etcd: list[float], goal: str) -> str:
-    """The median, the range of the rounds, the ratio to etcd and the goal."""
+def cell(values: list[float], etcd: list[float], goal: str, interval: Interval | None = None) -> str:
+    """The median, the range of the rounds, the ratio to etcd with its interval, and the goal."""
     if not values:
         return ""
     median = statistics.median(values)
     base = statistics.median(etcd) if etcd else 0
     text = number(median) + (f" ({number(min(values))} to {number(max(values))})" if len(values) > 1 else "")
     if base > 0:
-        text = f"**{median / base:.2f} ×** {text}"
+        text = f"**{median / base:.2f} ×** {f'[{interval[0]:.2f} to {interval[1]:.2f}] ' if interval else ''}{text}"
     if not goal or (goal.endswith("×") and base <= 0):
         return text
     sign, limit, *ratio = goal.split()
+    if ratio and interval and interval[0] < float(limit) < interval[1]:
+        return f"{text}; goal {goal} within the noise"
     figure = median / base if ratio else median
     met = figure >= float(limit) if sign == "≥" else figure <= float(limit)
     return f"{text}; goal {goal} {'met' if met else 'MISSED'}"
@@ -47,6 +51,7 @@ class Report:
         self.rows = {row.key: row for row in rows}
         self.facts: dict[str, str] = {}
         self.figures: dict[str, dict[str, list[float]]] = {}
+        self.intervals: dict[str, dict[str, Interval]] = {}
         self.failures: list[str] = []
         self.begun = time.monotonic()
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -55,7 +60,10 @@ class Report:
         minutes, seconds = divmod(int(time.monotonic() - self.begun), 60)
         print(f"{minutes:3}:{seconds:02}  {text}", file=sys.stderr, flush=True)
 
-    def add(self, product: str, key: str, value: float) -> None:
+    def add(self, product: str, key: str, value: float, interval: Interval | None = None) -> None:
+        """The interval is that of the ratio to etcd."""
+        if interval:
+            self.intervals.setdefault(key, {})[product] = interval
         self.say(f"{product:8}{self.rows[key].label}: {number(value)}")
         self.figures.setdefault(key, {}).setdefault(product, []).append(value)
         self.write()
@@ -66,7 +74,7 @@ class Report:
         self.write()
 
     def write(self) -> None:
-        rows = [dataclasses.asdict(row) | {"figures": self.figures[key]}
+        rows = [dataclasses.asdict(row) | {"figures": self.figures[key], "intervals": self.intervals.get(key, {})}
                 for key, row in self.rows.items() if key in self.figures]
         everything = {"facts": self.facts, "rows": rows, "failures": self.failures}
         Path(f"{self.path}.json").write_text(json.dumps(everything, indent=1, ensure_ascii=False), encoding="utf-8")
@@ -79,6 +87,6 @@ class Report:
         for key, row in self.rows.items():
             if figures := self.figures.get(key):
                 cells = [cell(figures.get(product, []), [] if product == "etcd" else figures.get("etcd", []),
-                              getattr(row, product, "")) for product in products]
+                              getattr(row, product, ""), self.intervals.get(key, {}).get(product)) for product in products]
                 lines.append(f"| {row.label} | {' | '.join(cells)} |")
         return "\n".join([*lines, "", *(f"- FAILED: {' '.join(failure.split())}" for failure in self.failures)])

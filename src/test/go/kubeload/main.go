@@ -42,6 +42,9 @@ var (
 	ttl        = flag.Duration("ttl", time.Minute, "of these leases; longer than it takes to grant all")
 	lag        = flag.Bool("lag", false, "only watch the objects that another kubeload writes; latency is the age of each event")
 	repeat     = flag.String("repeat", "", "only send the same `put or range` again and again, as cheaply as possible")
+
+	turns        = flag.Bool("turns", false, "write at -rate for -duration after each line of input, and print every latency")
+	apiServerURL = flag.String("apiserver", "", "take the turns at this `URL` of a real API server, with admin.crt in -certs")
 )
 
 func main() {
@@ -58,6 +61,12 @@ func main() {
 	defer stop()
 	addresses := strings.Split(*endpoints, ",")
 	switch {
+	case *turns && *rate < 1:
+		fatal(fmt.Errorf("-turns needs a -rate"))
+	case *turns && *apiServerURL != "":
+		writeThroughAPIServer(ctx)
+	case *turns:
+		updateInTurns(ctx, connect(addresses))
 	case *repeat != "":
 		repeatRequest(ctx, addresses[0])
 	case *fill > 0:

@@ -2,6 +2,7 @@
 
 Without --size: the speed of three members. Each round starts a cluster of each product, and they take turns in each part.
 A round takes three quarters of an hour and 8 GiB of memory. The load is that of a Kubernetes API server.
+With --ordinary: few writes from the start on, also through a real API server. A round takes half an hour.
 With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
 The exit code is 1 if a request has failed. A missed goal does not change it.
 """
@@ -18,6 +19,7 @@ import tempfile
 import time
 from pathlib import Path
 
+import ordinary
 import size
 import speed
 from cluster import Cluster, Setup, Timing, output
@@ -34,6 +36,7 @@ def parser() -> argparse.ArgumentParser:
     parts = "\n".join(
         f"\n{title}:\n" + "\n".join(f"  {name:12}{text}" for name, text in described.items())
         for title, described in [("parts", speed.PARTS), ("with --more", speed.MORE),
+                                 ("parts with --ordinary", ordinary.PARTS),
                                  ("parts with --size", size.PARTS), ("with --size and --more", size.MORE)])
     made = argparse.ArgumentParser("performance.sh", description=__doc__, epilog=parts,
                                    formatter_class=argparse.RawDescriptionHelpFormatter)
@@ -44,13 +47,14 @@ def parser() -> argparse.ArgumentParser:
     add("--warm-up", type=positive, metavar="SECONDS",
         help="load before the warm figures (110); with --size, each store gets half of it (60)")
     add("--server", type=Path, default=REPOSITORY / "metastore", metavar="LAUNCHER", help="another build of MetaStore")
+    add("--ordinary", type=positive, nargs="?", const=ordinary.Day.rate, metavar="RATE", help="writes per second (150)")
     add("--size", type=byte_count, help="bytes of all values, such as 4GB")
     add("--value", type=byte_count, default="4KiB", metavar="SIZE", help="with --size: bytes of a value (4KiB)")
     add("--budget", type=byte_count, default="1GiB", metavar="SIZE", help="with --size: --rocksdb-memory-bytes (1GiB)")
     add("--heap", type=byte_count, default="1GiB", metavar="SIZE", help="with --size: Java's heap on RocksDB (1GiB)")
     add("--out", type=Path, default=REPOSITORY / "target/performance", metavar="DIRECTORY",
         help="for the tables, their JSON and the logs of failures (target/performance); the data goes to TMPDIR")
-    add("--smoke", action="store_true", help="every part of both tables for a moment; says nothing about speed")
+    add("--smoke", action="store_true", help="every part of all tables for a moment; says nothing about speed")
     for supplied in "--etcd", "--load":
         add(supplied, type=Path, required=True, help=argparse.SUPPRESS)
     return made
@@ -72,7 +76,7 @@ def byte_count(text: str) -> int:
 
 def choose(options: argparse.Namespace) -> tuple[list[str], set[str]]:
     """The products and the parts to measure."""
-    table = size if options.size else speed
+    table = size if options.size else ordinary if options.ordinary else speed
     words = set(options.only.split(",")) - {""}
     if unknown := words - {*PRODUCTS, *table.PARTS, *table.MORE}:
         parser().error(f"--only does not know {', '.join(sorted(unknown))}; see --help")
@@ -104,6 +108,7 @@ def smoke(setup: Setup, report: Report) -> None:
     plain = {*speed.PARTS, *speed.MORE} - {"tls"}
     for product, parts in ("etcd", {"warm", "keepalives", "repeated"}), ("memory", plain), ("rocksdb", {"tls"}):
         speed.measure(setup, report, [product], parts)
+    ordinary.measure(setup, report, ["etcd", "memory"], set(ordinary.PARTS), ordinary.Day(60, 1, first_turns=3, later_turns=5))
     # A new member must need a snapshot, although the log is short.
     store = size.Store(50_000, 256, budget=2**29, heap=2**29, rounds=1, watchers=200, leases=100, pods=400, lease_seconds=5,
                        flags=("--snapshot-count", "400"))
@@ -124,6 +129,9 @@ def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
         for product in products:
             size.measure(setup, report, product, parts, store)
         return
+    if options.ordinary:
+        ordinary.measure(setup, report, products, parts, ordinary.Day(options.ordinary), options.rounds)
+        return
     for number in range(options.rounds):
         first = number % len(products)
         report.say(f"round {number + 1} of {options.rounds}")
@@ -137,8 +145,8 @@ def main() -> None:
     timing = Timing(1, 1, 0.5, 1, 0.5, 0, repeats=1) if options.smoke else size.TIMING if options.size else Timing()
     if options.warm_up and not options.smoke:
         timing = dataclasses.replace(timing, warm_up=options.warm_up)
-    name = "smoke" if options.smoke else f"size-{options.size / 1e9:g}GB" if options.size else "speed"
-    report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", [*speed.ROWS, *size.ROWS])
+    name = "smoke" if options.smoke else f"size-{options.size / 1e9:g}GB" if options.size else "ordinary" if options.ordinary else "speed"
+    report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", [*speed.ROWS, *ordinary.ROWS, *size.ROWS])
     with tempfile.TemporaryDirectory(prefix="metastore-performance.") as scratch:
         setup = Setup(options.server.resolve(), options.etcd, options.load, Path(scratch), timing)
         try:

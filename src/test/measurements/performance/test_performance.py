@@ -9,6 +9,7 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
+import ordinary
 import speed
 from cluster import Cluster, Setup, Timing
 from members import Failure
@@ -26,6 +27,24 @@ class CellTest(unittest.TestCase):
 
     def test_a_ratio_has_no_verdict_without_etcd(self) -> None:
         self.assertEqual(cell([60], [], "≥ 1.7 ×"), "60")
+
+    def test_a_goal_inside_the_interval_has_no_verdict(self) -> None:
+        self.assertEqual(cell([9], [10], "≤ 1 ×", (0.7, 1.2)), "**0.90 ×** [0.70 to 1.20] 9; goal ≤ 1 × within the noise")
+        self.assertEqual(cell([9], [10], "≤ 1 ×", (0.85, 0.95)), "**0.90 ×** [0.85 to 0.95] 9; goal ≤ 1 × met")
+
+
+class IntervalTest(unittest.TestCase):
+    def test_a_p99_is_that_of_all_requests_and_not_a_mean_of_the_turns(self) -> None:
+        self.assertEqual(ordinary.quantile(0.99)([ordinary.Turn([1] * 98 + [50] * 2, 0), *[ordinary.Turn([1] * 100, 0)] * 3]), 1)
+
+    def test_a_machine_that_slows_both_products_alike_does_not_widen_it(self) -> None:
+        etcd = [ordinary.Turn([2 * slowness] * 10, 0) for slowness in range(1, 9)]
+        own = [ordinary.Turn([slowness] * 10, 0) for slowness in range(1, 9)]
+        self.assertEqual(ordinary.interval(ordinary.quantile(0.5), own, etcd), (0.5, 0.5))
+
+    def test_a_figure_that_one_turn_decides_is_uncertain(self) -> None:
+        steady = [ordinary.Turn([1] * 100, 0)] * 10
+        self.assertEqual(ordinary.interval(ordinary.quantile(0.99), [*steady[1:], ordinary.Turn([9] * 100, 0)], steady), (1, 9))
 
 
 class TurnsTest(unittest.TestCase):
