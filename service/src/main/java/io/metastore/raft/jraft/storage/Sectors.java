@@ -64,6 +64,15 @@ final class Sectors {
         out.flip();
     }
 
+    /** Extends a write that has been encoded. */
+    static void addEmpty(ByteBuffer out, int sectors) {
+        int end = out.limit();
+        out.limit(end + sectors * BYTES);
+        for (int at = end; at < out.limit(); at += BYTES) {
+            out.put(at, ZEROS);
+        }
+    }
+
     private static ByteBuffer skipHeader(ByteBuffer out) {
         return out.position() % BYTES == 0 ? out.position(out.position() + HEADER_BYTES) : out;
     }

@@ -33,6 +33,15 @@ final class SegmentLog implements Closeable {
     /** A larger write gets a buffer of its own. */
     private static final int BUFFER_BYTES = 2 << 20;
 
+    /**
+     * A small write beyond the end of its file adds so many zeros. The next ones then need no new
+     * blocks, so their syncs take less time.
+     */
+    static final int AHEAD_BYTES = 256 * 1024;
+
+    /** Larger writes would gain less than it costs to write their blocks twice. */
+    private static final int SMALL_WRITE_BYTES = AHEAD_BYTES / 16;
+
     /** Waits until the disk has what was written to a segment. */
     @FunctionalInterface
     interface Sync {
@@ -50,6 +59,7 @@ final class SegmentLog implements Closeable {
     private boolean listed;
     private @Nullable FileChannel writing;
     private int writtenSectors;
+    private long fileBytes;
 
     /** Not a channel, which an interrupt would close. Guarded by this, like its segment. */
     private @Nullable RandomAccessFile reading;
@@ -107,6 +117,7 @@ final class SegmentLog implements Closeable {
         var list = new SegmentList(firstIndex, List.of(files.next(firstIndex)));
         var log = new SegmentLog(directory, files, list, segmentBytes, sync);
         log.writing = FileChannel.open(list.last().file(), StandardOpenOption.WRITE);
+        log.fileBytes = log.writing.size();
         return log;
     }
 
@@ -177,6 +188,13 @@ final class SegmentLog implements Closeable {
         int bytesMax = (sectors + Sectors.PER_PAGE) * Sectors.BYTES;
         ByteBuffer out = bytesMax <= BUFFER_BYTES ? buffer.clear() : ByteBuffer.allocate(bytesMax);
         Sectors.encode(records, segment.stamp(), writtenSectors, out);
+        long end = (long) writtenSectors * Sectors.BYTES + out.limit();
+        if (end > fileBytes && out.limit() <= SMALL_WRITE_BYTES) {
+            int ahead = (int) Math.min(AHEAD_BYTES, Math.max(0, segmentBytes - end));
+            Sectors.addEmpty(out, ahead / Sectors.BYTES);
+            end += ahead;
+        }
+        fileBytes = Math.max(fileBytes, end);
         for (int done = 0; done < out.limit(); ) {
             // The thread keeps a direct buffer of the largest size that it has written.
             ByteBuffer part = out.slice(done, Math.min(BUFFER_BYTES, out.limit() - done));
@@ -224,6 +242,7 @@ final class SegmentLog implements Closeable {
         FileChannel file = FileChannel.open(next.file(), StandardOpenOption.WRITE);
         writing = file;
         writtenSectors = 0;
+        fileBytes = file.size();
         return file;
     }
 

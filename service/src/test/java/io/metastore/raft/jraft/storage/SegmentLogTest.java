@@ -136,6 +136,24 @@ final class SegmentLogTest {
     }
 
     @Test
+    void small_writes_seldom_change_the_size_of_a_new_file_and_the_zeros_are_no_entries(
+            @TempDir Path other) throws IOException {
+        List<Long> sizes = new ArrayList<>();
+        try (var large =
+                SegmentLog.create(
+                        other, 1, SegmentLog.SEGMENT_BYTES, file -> sizes.add(file.size()))) {
+            large.publish();
+            for (int index = 1; index <= 200; index++) {
+                large.append(List.of(entry(index, 1, new byte[2000])));
+            }
+        }
+
+        assertThat(sizes.stream().distinct()).hasSize(2);
+        assertThat(sizes.get(0)).isLessThan(2L * SegmentLog.AHEAD_BYTES);
+        assertThat(SegmentLog.scan(other, entry -> {}).endIndex()).isEqualTo(201);
+    }
+
+    @Test
     void any_sequence_of_changes_and_restarts_equals_a_list() throws IOException {
         for (int step = 0; step < 200; step++) {
             int choice = random.nextInt(20);
