@@ -3,12 +3,14 @@ package io.metastore.app;
 import com.google.common.util.concurrent.Uninterruptibles;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import io.metastore.jdk.Threads;
+import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Lets the collector mark the heap before that is needed. By itself, G1 waits until garbage has
@@ -22,6 +24,8 @@ final class HeapMarking {
     /** Less garbage is not worth a marking. */
     private static final long GROWTH_BYTES_MIN = 64 << 20;
 
+    private static final long GIVEN_UP_BYTES_MIN = 16 << 20;
+
     private HeapMarking() {}
 
     /**
@@ -34,23 +38,42 @@ final class HeapMarking {
 
     /**
      * Marks when the old objects have grown by half, so the cost follows the garbage, however much
-     * data the heap holds.
+     * data the heap holds. Also marks when the engine has given up memory outside the heap, which
+     * only a marking frees.
      */
-    static void whenGrown() {
+    static void whenGrown(LongSupplier slabBytes) {
+        BufferPoolMXBean direct =
+                ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                        .filter(pool -> pool.getName().equals("direct"))
+                        .findFirst()
+                        .orElseThrow();
+        BooleanSupplier givenUp = givenUp(direct::getMemoryUsed, slabBytes);
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
             if (pool.getName().equals("G1 Old Gen")) {
-                start(LOOKING, grown(() -> pool.getUsage().getUsed()));
+                BooleanSupplier grown = grown(() -> pool.getUsage().getUsed());
+                start(LOOKING, () -> grown.getAsBoolean() || givenUp.getAsBoolean());
             }
         }
     }
 
-    /** The least use since the last marking stands for what is alive. */
     static BooleanSupplier grown(LongSupplier usedBytes) {
+        return grownBy(usedBytes, alive -> Math.max(alive / 2, GROWTH_BYTES_MIN));
+    }
+
+    /** Direct buffers that are no slabs of the engine are mostly those that it has given up. */
+    static BooleanSupplier givenUp(LongSupplier directBytes, LongSupplier slabBytes) {
+        return grownBy(
+                () -> directBytes.getAsLong() - slabBytes.getAsLong(),
+                others -> Math.max(slabBytes.getAsLong() / 4, GIVEN_UP_BYTES_MIN));
+    }
+
+    /** The least use since the last marking stands for what is alive. */
+    private static BooleanSupplier grownBy(LongSupplier usedBytes, LongUnaryOperator growth) {
         var least = new AtomicLong(Long.MAX_VALUE);
         return () -> {
             long used = usedBytes.getAsLong();
             long alive = least.accumulateAndGet(used, Math::min);
-            boolean due = used - alive >= Math.max(alive / 2, GROWTH_BYTES_MIN);
+            boolean due = used - alive >= growth.applyAsLong(alive);
             if (due) {
                 least.set(used);
             }
@@ -68,6 +91,14 @@ final class HeapMarking {
                 });
     }
 
+    /**
+     * Whether the JVM's options suit values outside the heap: only markings free them, and a limit
+     * for direct memory that somebody has set may have no room for them.
+     */
+    static boolean allowsSlabs() {
+        return isConcurrent() && option("MaxDirectMemorySize").equals("0");
+    }
+
     /** Returns whether it could. */
     private static boolean mark() {
         boolean possible = isConcurrent();
@@ -79,9 +110,17 @@ final class HeapMarking {
 
     /** With other options than those of {@code jvm.options}, all requests would wait. */
     private static boolean isConcurrent() {
-        var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        return jvm != null
-                && Boolean.parseBoolean(jvm.getVMOption("UseG1GC").getValue())
-                && Boolean.parseBoolean(jvm.getVMOption("ExplicitGCInvokesConcurrent").getValue());
+        return option("UseG1GC").equals("true")
+                && option("ExplicitGCInvokesConcurrent").equals("true")
+                && option("DisableExplicitGC").equals("false");
+    }
+
+    private static String option(String name) {
+        try {
+            var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            return jvm == null ? "" : jvm.getVMOption(name).getValue();
+        } catch (IllegalArgumentException ofAnotherJvm) {
+            return "";
+        }
     }
 }

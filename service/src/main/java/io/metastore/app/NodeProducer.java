@@ -148,8 +148,8 @@ final class NodeProducer {
     private static StateStorage storage(NodeConfig config) {
         return switch (config.member().storage()) {
             case MEMORY -> {
-                Engine engine = new MemoryEngine();
-                HeapMarking.whenGrown();
+                Engine engine = new MemoryEngine(HeapMarking.allowsSlabs());
+                HeapMarking.whenGrown(engine::nativeMemoryBytes);
                 yield new StateStorage(
                         engine, SnapshotFileFormat.writer(engine), true, MemberFiles.SNAPSHOTS);
             }

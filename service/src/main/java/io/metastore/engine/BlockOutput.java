@@ -24,13 +24,17 @@ final class BlockOutput {
     }
 
     void write(byte[] bytes) throws IOException {
-        int done = 0;
-        while (done < bytes.length) {
+        write(ByteBuffer.wrap(bytes));
+    }
+
+    void write(ByteBuffer bytes) throws IOException {
+        int done = bytes.position();
+        while (done < bytes.limit()) {
             if (!block.hasRemaining()) {
                 writeBlock();
             }
-            int part = Math.min(block.remaining(), bytes.length - done);
-            block.put(bytes, done, part);
+            int part = Math.min(block.remaining(), bytes.limit() - done);
+            block.put(block.position(), bytes, done, part).position(block.position() + part);
             done += part;
         }
     }

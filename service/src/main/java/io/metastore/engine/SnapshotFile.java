@@ -125,10 +125,10 @@ public final class SnapshotFile implements SnapshotSource {
             try (Cursor cursor = snapshot.scan(keyspace, new byte[0], null, Direction.FORWARD)) {
                 while (cursor.next()) {
                     byte[] key = cursor.key();
-                    byte[] value = cursor.value();
+                    ByteBuffer value = cursor.borrowValue();
                     rowHeader.clear();
                     rowHeader.put((byte) keyspace.id());
-                    rowHeader.putInt(key.length).putInt(value.length);
+                    rowHeader.putInt(key.length).putInt(value.remaining());
                     output.write(rowHeader.array());
                     output.write(key);
                     output.write(value);

@@ -10,13 +10,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class HeapMarkingTest {
-    /** Allocates next to nothing, and ends after two collections. */
+    /** Allocates next to nothing, and ends after four collections. */
     static final class Member {
         public static void main(String[] arguments) throws InterruptedException {
             HeapMarking.regularly(Duration.ofMillis(10));
-            for (int collections = 0; collections < 2; collections++) {
+            for (int collections = 0; collections < 4; collections++) {
                 var garbage = new WeakReference<>(new Object());
                 for (int waits = 0; !garbage.refersTo(null) && waits < 3_000; waits++) {
                     Thread.sleep(10);
@@ -25,26 +27,50 @@ final class HeapMarkingTest {
         }
     }
 
-    @Test
-    void with_the_options_of_a_member_the_heap_is_marked_again_and_again_beside_requests()
-            throws Exception {
+    private static String output(String option, Class<?> main) throws Exception {
         Process process =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "@src/main/jvm/jvm.options",
-                                "-Xlog:gc",
+                                option,
                                 "-cp",
                                 System.getProperty("java.class.path"),
-                                Member.class.getName())
+                                main.getName())
                         .redirectErrorStream(true)
                         .start();
         String log = new String(process.getInputStream().readAllBytes(), UTF_8);
 
         assertThat(process.waitFor()).isZero();
+        return log;
+    }
+
+    @Test
+    void with_the_options_of_a_member_the_heap_is_marked_again_and_again_beside_requests()
+            throws Exception {
+        String log = output("-Xlog:gc", Member.class);
+
         assertThat(log.lines().filter(line -> line.contains("(Concurrent Start) (System.gc())")))
                 .as(log)
                 .hasSizeGreaterThan(1);
         assertThat(log).doesNotContain("Pause Full");
+    }
+
+    static final class SlabsAllowed {
+        public static void main(String[] arguments) {
+            System.out.print(HeapMarking.allowsSlabs());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-Xmx64m, true",
+        "-XX:MaxDirectMemorySize=32m, false",
+        "-XX:+DisableExplicitGC, false",
+        "-XX:-ExplicitGCInvokesConcurrent, false"
+    })
+    void values_stay_on_the_heap_if_an_option_would_limit_or_never_free_slabs(
+            String option, String allowed) throws Exception {
+        assertThat(output(option, SlabsAllowed.class)).isEqualTo(allowed);
     }
 
     @Test
@@ -63,5 +89,23 @@ final class HeapMarkingTest {
                         .toList();
 
         assertThat(marked).containsExactly(74L, 138L, 400L, 300L, 450L);
+    }
+
+    @Test
+    void the_heap_is_marked_when_slabs_have_been_given_up_and_not_because_there_are_more() {
+        var direct = new AtomicLong(5 << 20);
+        var slabs = new AtomicLong();
+        var due = HeapMarking.givenUp(direct::get, slabs::get);
+        assertThat(due.getAsBoolean()).isFalse();
+
+        direct.addAndGet(500 << 20);
+        slabs.addAndGet(500 << 20);
+        assertThat(due.getAsBoolean()).isFalse();
+        slabs.set(401 << 20);
+        assertThat(due.getAsBoolean()).isFalse();
+        slabs.set(400 << 20);
+        assertThat(due.getAsBoolean()).isTrue();
+        // A reader may keep them beyond the marking.
+        assertThat(due.getAsBoolean()).isFalse();
     }
 }

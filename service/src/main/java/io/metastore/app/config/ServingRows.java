@@ -28,7 +28,7 @@ final class ServingRows {
             max-learners|int 1 2147483647|1|EFFECTIVE|Maximum number of learners in the cluster.
             initial-election-tick-advance|bool|true|ACCEPTED|The first election is never delayed.
             # SHORT_FORMS
-            storage|choice memory/rocksdb|memory|EFFECTIVE|Storage engine: memory keeps the data on the heap, rocksdb on disk. It can change between starts and differ between members.
+            storage|choice memory/rocksdb|memory|EFFECTIVE|Storage engine: memory keeps the data in memory, rocksdb on disk. It can change between starts and differ between members.
             rocksdb-memory-bytes|int 0|0|EFFECTIVE|Memory for RocksDB's caches and write buffers, at least 64 MiB; 0 means a quarter of the machine's memory. From 512 MiB on, RocksDB uses about 1.5 more bytes per key.
             read-mode|choice index/lease|index|EFFECTIVE|How the leader confirms its leadership before a linearizable read: index asks a majority, lease relies on the clocks of the members.
             override-file|path||EFFECTIVE|YAML file with reloadable settings, which override all other sources. The member reloads by itself when the file changes. A missing file counts as empty.

@@ -58,7 +58,7 @@ final class Branch extends TreeNode {
     }
 
     @Override
-    @Nullable TreeNode put(TreeEditor editor, byte[] key, byte[] value, boolean rightEdge) {
+    @Nullable TreeNode put(TreeEditor editor, byte[] key, Object value, boolean rightEdge) {
         boolean inLast = rightEdge && Arrays.compareUnsigned(keys[size - 1], key) <= 0;
         int position = inLast ? size - 1 : childOf(key);
         TreeNode child = editableChild(position, epoch);

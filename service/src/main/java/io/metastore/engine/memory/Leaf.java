@@ -5,11 +5,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A leaf: rows in the order of their keys. */
 final class Leaf extends TreeNode {
-    final byte[][] values;
+    /** Each is an array or a {@link SlabValue}. */
+    final Object[] values;
 
     Leaf(long epoch, int entriesMax) {
         super(epoch, entriesMax);
-        this.values = new byte[entriesMax][];
+        this.values = new Object[entriesMax];
     }
 
     @Override
@@ -17,7 +18,7 @@ final class Leaf extends TreeNode {
         return size;
     }
 
-    byte @Nullable [] valueOf(byte[] key) {
+    @Nullable Object valueOf(byte[] key) {
         int position = lowerBound(key);
         return holds(position, key) ? values[position] : null;
     }
@@ -34,7 +35,7 @@ final class Leaf extends TreeNode {
     }
 
     @Override
-    @Nullable TreeNode put(TreeEditor editor, byte[] key, byte[] value, boolean rightEdge) {
+    @Nullable TreeNode put(TreeEditor editor, byte[] key, Object value, boolean rightEdge) {
         int position = rightEdge && isAfterAll(key) ? size : lowerBound(key);
         if (holds(position, key)) {
             editor.replaced(values[position]);
@@ -72,7 +73,7 @@ final class Leaf extends TreeNode {
         return size > 0 && Arrays.compareUnsigned(keys[size - 1], key) < 0;
     }
 
-    private void insert(int position, byte[] key, byte[] value) {
+    private void insert(int position, byte[] key, Object value) {
         takeFrom(this, position, position + 1, size - position);
         keys[position] = key;
         values[position] = value;

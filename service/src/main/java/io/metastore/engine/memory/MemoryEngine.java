@@ -11,20 +11,22 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores all rows on the heap, in one copy-on-write B+tree per keyspace (see {@link TreeNode}).
+ * Stores all rows in memory, in one copy-on-write B+tree per keyspace (see {@link TreeNode}). Most
+ * values of keys are in {@link Slabs}, and all else is on the heap.
  *
  * <p>Threads: a commit publishes an immutable {@link State} with one volatile write. Readers get it
  * with one volatile read and never block. The writer lock is the only lock.
  *
  * <p>{@link #sizeBytes} is the size of keys and values plus an estimated overhead per row. It does
  * not count the values of {@link Keyspace#LATEST}, because {@link Keyspace#HISTORY} has the same
- * arrays: writers put the same array in both rows, and {@link #restore} shares equal arrays again.
- * It does not count older states that only snapshots refer to.
+ * ones: writers put the same array in both rows, and {@link #restore} shares equal values again. It
+ * does not count older states that only snapshots refer to.
  */
 public final class MemoryEngine implements Engine {
     private static final int NODE_ENTRIES_MAX = 32;
 
     private final int nodeEntriesMax;
+    private final boolean slabs;
     private final ReentrantLock writer = new ReentrantLock();
 
     /** The newest write epoch, which is unique to each batch. Guarded by the writer lock. */
@@ -33,15 +35,23 @@ public final class MemoryEngine implements Engine {
     private volatile @Nullable State state;
 
     public MemoryEngine() {
-        this(NODE_ENTRIES_MAX);
+        this(true);
     }
 
-    MemoryEngine(int nodeEntriesMax) {
+    /**
+     * @param slabs whether values leave the heap
+     */
+    public MemoryEngine(boolean slabs) {
+        this(NODE_ENTRIES_MAX, slabs);
+    }
+
+    MemoryEngine(int nodeEntriesMax, boolean slabs) {
         if (nodeEntriesMax < TreeNode.ENTRIES_MAX_LEAST) {
             throw new IllegalArgumentException("entries per node: " + nodeEntriesMax);
         }
         this.nodeEntriesMax = nodeEntriesMax;
-        this.state = State.empty(nodeEntriesMax);
+        this.slabs = slabs;
+        this.state = State.empty(nodeEntriesMax, slabs);
     }
 
     @Override
@@ -80,7 +90,7 @@ public final class MemoryEngine implements Engine {
         beginWrite();
         try {
             state();
-            publish(new StateLoader(nodeEntriesMax, ++epoch).load(source));
+            publish(new StateLoader(State.empty(nodeEntriesMax, slabs), ++epoch).load(source));
         } finally {
             endWrite();
         }
@@ -110,7 +120,8 @@ public final class MemoryEngine implements Engine {
 
     @Override
     public long nativeMemoryBytes() {
-        return 0;
+        State current = state;
+        return current == null ? 0 : current.slabs().bytes();
     }
 
     /** Does nothing, because there is no unused space. */

@@ -1,43 +1,41 @@
 package io.metastore.engine.memory;
 
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes two rows with equal values share one array again after they were read from a file. Each
- * array is returned once and then dropped, so the table shrinks while it is in use.
+ * Makes two rows with equal values share one copy again after they were read from a file. Each
+ * value is returned once and then dropped, so the table shrinks while it is in use.
  */
 final class SharedValues {
-    private final Map<Value, byte[]> values = new HashMap<>();
+    private final Map<Value, Object> values = new HashMap<>();
     private final CRC32C checksum = new CRC32C();
 
-    void add(byte[] value) {
+    void add(Object value) {
         values.put(keyOf(value), value);
     }
 
-    /** Returns an equal array that was added before, or the given one if there is none. */
-    byte[] take(byte[] value) {
-        byte[] shared = values.remove(keyOf(value));
-        return shared == null ? value : shared;
+    /** Returns an equal value that was added before, or null. */
+    @Nullable Object take(byte[] value) {
+        return values.remove(keyOf(value));
     }
 
-    private Value keyOf(byte[] value) {
+    private Value keyOf(Object value) {
         // Much faster than Arrays.hashCode, which takes one step per byte.
         checksum.reset();
-        checksum.update(value, 0, value.length);
+        checksum.update(SlabValue.view(value));
         return new Value(value, (int) checksum.getValue());
     }
 
     /** Comparable, so that deliberate hash collisions do not degrade the table to a list. */
     private static final class Value implements Comparable<Value> {
-        private final byte[] bytes;
+        private final Object stored;
         private final int hash;
 
-        Value(byte[] bytes, int hash) {
-            this.bytes = bytes;
+        Value(Object stored, int hash) {
+            this.stored = stored;
             this.hash = hash;
         }
 
@@ -48,14 +46,12 @@ final class SharedValues {
 
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof Value value
-                    && hash == value.hash
-                    && Arrays.equals(bytes, value.bytes);
+            return other instanceof Value value && hash == value.hash && compareTo(value) == 0;
         }
 
         @Override
         public int compareTo(Value other) {
-            return Arrays.compareUnsigned(bytes, other.bytes);
+            return SlabValue.view(stored).compareTo(SlabValue.view(other.stored));
         }
     }
 }

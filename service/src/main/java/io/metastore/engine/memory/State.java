@@ -8,15 +8,18 @@ import java.util.List;
  * The state after one commit. Immutable, including its trees.
  *
  * @param roots the tree of each keyspace, at its {@link Keyspace#id}
+ * @param slabs shared with the states before and after it, for the writer
  */
-record State(List<TreeNode> roots, long appliedIndex, long appliedTerm, long sizeBytes) {
+record State(
+        List<TreeNode> roots, long appliedIndex, long appliedTerm, long sizeBytes, Slabs slabs) {
     State {
         roots = List.copyOf(roots);
     }
 
-    static State empty(int nodeEntriesMax) {
+    static State empty(int nodeEntriesMax, boolean slabs) {
         TreeNode root = new Leaf(0, nodeEntriesMax);
-        return new State(Collections.nCopies(Keyspace.values().length, root), 0, 0, 0);
+        return new State(
+                Collections.nCopies(Keyspace.values().length, root), 0, 0, 0, new Slabs(slabs));
     }
 
     TreeNode root(Keyspace keyspace) {

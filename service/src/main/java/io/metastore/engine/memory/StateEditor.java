@@ -1,8 +1,10 @@
 package io.metastore.engine.memory;
 
 import io.metastore.engine.Keyspace;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the next state from the current one in one write epoch. Confined to the writer. */
 final class StateEditor {
@@ -13,6 +15,14 @@ final class StateEditor {
     private static final int ROW_OVERHEAD_BYTES = 52;
 
     private final TreeEditor[] trees;
+    private final Slabs slabs;
+
+    // The slabs count these only when the state is finished, because it may be discarded.
+    private final List<SlabValue> added = new ArrayList<>();
+    private final List<SlabValue> removed = new ArrayList<>();
+
+    private byte @Nullable [] lastValue;
+    private @Nullable Object lastStored;
     private long appliedIndex;
     private long appliedTerm;
     private long sizeBytes;
@@ -20,6 +30,7 @@ final class StateEditor {
     StateEditor(State base, long epoch) {
         this.trees = new TreeEditor[base.roots().size()];
         Arrays.setAll(trees, i -> new TreeEditor(base.roots().get(i), epoch));
+        this.slabs = base.slabs();
         this.appliedIndex = base.appliedIndex();
         this.appliedTerm = base.appliedTerm();
         this.sizeBytes = base.sizeBytes();
@@ -30,17 +41,39 @@ final class StateEditor {
     }
 
     void put(Keyspace keyspace, byte[] key, byte[] value) {
-        byte[] replaced = trees[keyspace.id()].put(key, value);
-        if (replaced != null) {
-            sizeBytes -= rowBytes(keyspace, key, replaced);
+        putStored(keyspace, key, store(keyspace, value));
+    }
+
+    /** Returns what a leaf holds for a value. The same array twice in a row is stored once. */
+    Object store(Keyspace keyspace, byte[] value) {
+        if (keyspace != Keyspace.LATEST && keyspace != Keyspace.HISTORY) {
+            return value;
         }
-        sizeBytes += rowBytes(keyspace, key, value);
+        if (lastStored == null || value != lastValue) {
+            lastStored = slabs.store(value);
+            lastValue = value;
+        }
+        return lastStored;
+    }
+
+    void putStored(Keyspace keyspace, byte[] key, Object stored) {
+        forget(keyspace, key, trees[keyspace.id()].put(key, stored));
+        sizeBytes += rowBytes(keyspace, key, stored);
+        if (stored instanceof SlabValue value) {
+            added.add(value);
+        }
     }
 
     void delete(Keyspace keyspace, byte[] key) {
-        byte[] removed = trees[keyspace.id()].remove(key);
-        if (removed != null) {
-            sizeBytes -= rowBytes(keyspace, key, removed);
+        forget(keyspace, key, trees[keyspace.id()].remove(key));
+    }
+
+    private void forget(Keyspace keyspace, byte[] key, @Nullable Object stored) {
+        if (stored != null) {
+            sizeBytes -= rowBytes(keyspace, key, stored);
+        }
+        if (stored instanceof SlabValue value) {
+            removed.add(value);
         }
     }
 
@@ -56,14 +89,17 @@ final class StateEditor {
 
     /** Returns the new state and ends the epoch. */
     State finish() {
+        added.forEach(value -> slabs.count(value, 1));
+        removed.forEach(value -> slabs.count(value, -1));
+        slabs.tidy();
         var roots = new TreeNode[trees.length];
         Arrays.setAll(roots, i -> trees[i].root());
-        return new State(List.of(roots), appliedIndex, appliedTerm, sizeBytes);
+        return new State(List.of(roots), appliedIndex, appliedTerm, sizeBytes, slabs);
     }
 
     /** The size of a row. The values of LATEST count as part of their HISTORY rows. */
-    static long rowBytes(Keyspace keyspace, byte[] key, byte[] value) {
-        int valueBytes = keyspace == Keyspace.LATEST ? 0 : value.length;
+    static long rowBytes(Keyspace keyspace, byte[] key, Object stored) {
+        int valueBytes = keyspace == Keyspace.LATEST ? 0 : SlabValue.length(stored);
         return (long) key.length + valueBytes + ROW_OVERHEAD_BYTES;
     }
 }

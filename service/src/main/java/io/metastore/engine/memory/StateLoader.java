@@ -16,8 +16,8 @@ final class StateLoader implements SnapshotSource.RowReceiver {
     private @Nullable Keyspace lastKeyspace;
     private byte[] lastKey = new byte[0];
 
-    StateLoader(int nodeEntriesMax, long epoch) {
-        this.editor = new StateEditor(State.empty(nodeEntriesMax), epoch);
+    StateLoader(State empty, long epoch) {
+        this.editor = new StateEditor(empty, epoch);
     }
 
     State load(SnapshotSource source) {
@@ -33,13 +33,12 @@ final class StateLoader implements SnapshotSource.RowReceiver {
         }
         lastKeyspace = keyspace;
         lastKey = key;
-        byte[] shared = value;
+        Object shared = keyspace == Keyspace.HISTORY ? latestValues.take(value) : null;
+        Object stored = shared != null ? shared : editor.store(keyspace, value);
         if (keyspace == Keyspace.LATEST) {
-            latestValues.add(value);
-        } else if (keyspace == Keyspace.HISTORY) {
-            shared = latestValues.take(value);
+            latestValues.add(stored);
         }
-        editor.put(keyspace, key, shared);
+        editor.putStored(keyspace, key, stored);
     }
 
     private boolean isAfterLast(Keyspace last, Keyspace keyspace, byte[] key) {

@@ -2,6 +2,7 @@ package io.metastore.engine.memory;
 
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  * row. The tree must not change in the meantime.
  */
 final class TreeCursor implements Cursor {
+    private static final byte[] NONE = {};
+
     private final byte[] from;
     private final byte @Nullable [] to;
     private final int step;
@@ -24,7 +27,8 @@ final class TreeCursor implements Cursor {
     private int stop;
     private boolean lastLeaf;
     private byte @Nullable [] key;
-    private byte @Nullable [] value;
+    private @Nullable Object value;
+    private byte[] lent = NONE;
 
     TreeCursor(TreeNode root, byte[] from, byte @Nullable [] to, Direction direction) {
         this.from = from;
@@ -78,7 +82,25 @@ final class TreeCursor implements Cursor {
 
     @Override
     public byte[] value() {
-        return current(value);
+        byte[] bytes = SlabValue.bytes(current(value));
+        value = bytes;
+        return bytes;
+    }
+
+    @Override
+    public ByteBuffer borrowValue() {
+        if (!(current(value) instanceof SlabValue stored)) {
+            return ByteBuffer.wrap(value());
+        }
+        if (lent.length < stored.length) {
+            lent = new byte[stored.length + stored.length / 4];
+        }
+        return ByteBuffer.wrap(stored.copyTo(lent), 0, stored.length);
+    }
+
+    @Override
+    public int valueBytes() {
+        return SlabValue.length(current(value));
     }
 
     @Override
@@ -89,11 +111,11 @@ final class TreeCursor implements Cursor {
         value = null;
     }
 
-    private static byte[] current(byte @Nullable [] bytes) {
-        if (bytes == null) {
+    private static <T> T current(@Nullable T part) {
+        if (part == null) {
             throw new IllegalStateException("the cursor is not on a row");
         }
-        return bytes;
+        return part;
     }
 
     private static int height(TreeNode root) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 final class TreeEditor {
     private final long epoch;
     private TreeNode root;
-    private byte @Nullable [] replaced;
+    private @Nullable Object replaced;
 
     TreeEditor(TreeNode root, long epoch) {
         this.root = root;
@@ -19,7 +19,7 @@ final class TreeEditor {
     }
 
     /** Writes a row and returns its previous value, or null. */
-    byte @Nullable [] put(byte[] key, byte[] value) {
+    @Nullable Object put(byte[] key, Object value) {
         replaced = null;
         root = root.editable(epoch);
         TreeNode split = root.put(this, key, value, true);
@@ -30,8 +30,8 @@ final class TreeEditor {
     }
 
     /** Deletes a row and returns its previous value, or null if it did not exist. */
-    byte @Nullable [] remove(byte[] key) {
-        byte[] value = root.get(key);
+    @Nullable Object remove(byte[] key) {
+        Object value = root.stored(key);
         if (value == null) {
             // Look it up first, so that deleting a missing row copies no nodes.
             return null;
@@ -45,7 +45,7 @@ final class TreeEditor {
     }
 
     /** Called by the leaf when it replaces the value of a row. */
-    void replaced(byte[] value) {
+    void replaced(Object value) {
         replaced = value;
     }
 

@@ -53,7 +53,7 @@ abstract sealed class TreeNode permits Leaf, Branch {
      * @param rightEdge whether this is the rightmost node of its level
      * @return the new right sibling if the node had to be split, else null
      */
-    abstract @Nullable TreeNode put(TreeEditor editor, byte[] key, byte[] value, boolean rightEdge);
+    abstract @Nullable TreeNode put(TreeEditor editor, byte[] key, Object value, boolean rightEdge);
 
     /**
      * Deletes an existing row below this node, which must be editable. The node may have too few
@@ -136,6 +136,12 @@ abstract sealed class TreeNode permits Leaf, Branch {
 
     /** The value of a row, or null. */
     final byte @Nullable [] get(byte[] key) {
+        Object stored = stored(key);
+        return stored == null ? null : SlabValue.bytes(stored);
+    }
+
+    /** The same as its leaf holds it. */
+    final @Nullable Object stored(byte[] key) {
         TreeNode node = this;
         while (node instanceof Branch branch) {
             node = branch.children[branch.childOf(key)];

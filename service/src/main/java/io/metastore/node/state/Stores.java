@@ -77,7 +77,7 @@ public record Stores(StateStorage storage, StateStores state) {
                 engine()::sizeInUseBytes);
         meters.gauge(
                 "metastore_state_native_memory_bytes",
-                "Memory outside the heap for the state; rocksdb-memory-bytes bounds caches and write buffers.",
+                "Memory outside the heap for the state: values of the memory engine, or what rocksdb-memory-bytes bounds.",
                 engine()::nativeMemoryBytes);
         meters.gauge(
                 "etcd_debugging_auth_revision",

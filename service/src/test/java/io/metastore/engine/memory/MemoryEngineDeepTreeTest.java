@@ -13,7 +13,7 @@ import org.junit.jupiter.api.TestInfo;
 
 /** The same with nodes so small that the trees become deep, and a look at their shape. */
 class MemoryEngineDeepTreeTest extends EngineContract {
-    private final MemoryEngine engine = new MemoryEngine(TreeNode.ENTRIES_MAX_LEAST);
+    private final MemoryEngine engine = new MemoryEngine(TreeNode.ENTRIES_MAX_LEAST, true);
 
     @Override
     protected Engine open(Path directory) {
