@@ -5,6 +5,7 @@ import io.metastore.app.reload.ReloadSignal;
 import io.metastore.app.sources.ServerSettings;
 import io.metastore.app.start.StartChecks;
 import io.metastore.disk.library.UnpackedLibrary;
+import io.metastore.jdk.Threads;
 import io.metastore.log.LogOutputs;
 import io.metastore.log.LogSettings;
 import io.metastore.log.Occasional;
@@ -36,6 +37,7 @@ public final class QuarkusNode implements NodeRunner {
             new StartChecks(settings.origins()).run(settings.node());
             DirectoryGuard.prepare(settings.node());
             UnpackedLibrary.loadForMember(settings.node().member().dataDirectory());
+            Threads.start("compiler-priority", CompilerPriority::lower);
         } catch (RuntimeException e) {
             return failed(StartFailure.explain(e));
         }

@@ -1,7 +1,7 @@
 package io.metastore.app.reload;
 
-import com.sun.jna.NativeLibrary;
 import io.metastore.app.stop.StopSignals;
+import io.metastore.disk.library.SystemLibrary;
 import java.util.concurrent.CompletableFuture;
 
 /** Handles SIGHUP, at which the JVM would end. Any thread. */
@@ -26,14 +26,8 @@ public final class ReloadSignal {
      */
     public static boolean reclaim() {
         try {
-            // The temporary directory may be mounted noexec. This one has served for a library.
-            String usable = System.getProperty("io.netty.native.workdir");
-            if (usable != null) {
-                System.getProperties().putIfAbsent("jna.tmpdir", usable);
-            }
-            NativeLibrary process = NativeLibrary.getProcess();
-            process.getFunction("signal")
-                    .invokePointer(new Object[] {SIGHUP, process.getFunction("getpid")});
+            SystemLibrary.function("signal")
+                    .invokePointer(new Object[] {SIGHUP, SystemLibrary.function("getpid")});
             return handle();
         } catch (RuntimeException | LinkageError e) {
             return false;

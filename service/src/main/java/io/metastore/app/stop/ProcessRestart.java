@@ -2,8 +2,8 @@ package io.metastore.app.stop;
 
 import com.sun.jna.Function;
 import com.sun.jna.Native;
-import com.sun.jna.NativeLibrary;
 import com.sun.jna.StringArray;
+import io.metastore.disk.library.SystemLibrary;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -26,24 +26,15 @@ public final class ProcessRestart {
     /** Does not return if it succeeds. Otherwise it returns the reason. */
     public static String inPlace() {
         try {
-            NativeLibrary process = process();
+            Function execv = SystemLibrary.function("execv");
             String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
             StringArray arguments = arguments();
-            closeFilesOnExec(process.getFunction("fcntl"));
-            process.getFunction("execv").invokeInt(new Object[] {java, arguments});
+            closeFilesOnExec(SystemLibrary.function("fcntl"));
+            execv.invokeInt(new Object[] {java, arguments});
             return "execv of %s failed with error %d".formatted(java, Native.getLastError());
         } catch (IOException | RuntimeException | LinkageError e) {
             return e.toString();
         }
-    }
-
-    static NativeLibrary process() {
-        // The temporary directory may be mounted noexec. This one has served for a library.
-        String usable = System.getProperty("io.netty.native.workdir");
-        if (usable != null) {
-            System.getProperties().putIfAbsent("jna.tmpdir", usable);
-        }
-        return NativeLibrary.getProcess();
     }
 
     /** In an encoding that keeps every byte. */

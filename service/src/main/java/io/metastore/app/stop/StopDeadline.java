@@ -1,5 +1,6 @@
 package io.metastore.app.stop;
 
+import io.metastore.disk.library.SystemLibrary;
 import io.metastore.jdk.Threads;
 import io.metastore.node.health.MemberHealth;
 import java.util.concurrent.CompletableFuture;
@@ -54,10 +55,7 @@ public final class StopDeadline {
         // Java's halt lets RocksDB wait for its threads, which may wait for the disk.
         var unused =
                 CompletableFuture.runAsync(
-                        () ->
-                                ProcessRestart.process()
-                                        .getFunction("_exit")
-                                        .invokeVoid(new Object[] {EXIT_CODE}),
+                        () -> SystemLibrary.function("_exit").invokeVoid(new Object[] {EXIT_CODE}),
                         task -> new Thread(task, "metastore-exit").start());
         sleep(EXIT_MILLIS_MAX);
         Runtime.getRuntime().halt(EXIT_CODE);

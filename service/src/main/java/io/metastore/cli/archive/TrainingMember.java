@@ -6,7 +6,6 @@ import io.metastore.tls.issue.CertificateAuthority;
 import io.metastore.tls.issue.CertificateProfile;
 import io.metastore.tls.issue.PemFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,30 +18,45 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The settings of the member in the training run, and of its clients. It serves with and without
- * TLS, so that the class archive is for both.
+ * The settings of a member in the training run, and of its clients. It serves with and without TLS,
+ * so that the class archive is for both.
  *
  * @param directory for its data and certificates
  * @param plainPort for clients without TLS
  * @param tlsPort for clients with TLS
- * @param peerPort for other members, of which there are none
+ * @param peerPort for the other member, without TLS
+ * @param peerTlsPort for the other member, with TLS
+ * @param recorded whether the archive is made from this one
  */
-record TrainingMember(Path directory, int plainPort, int tlsPort, int peerPort) {
+record TrainingMember(
+        Path directory,
+        int plainPort,
+        int tlsPort,
+        int peerPort,
+        int peerTlsPort,
+        boolean recorded) {
     private static final Duration VALIDITY = Duration.ofDays(1);
     private static final Pattern SETTING =
             Pattern.compile(
                     "(METASTORE|ETCD|ETCDCTL)_.*|_?(JAVA_TOOL|JDK_JAVA|JAVA)_OPTIONS|NOTIFY_SOCKET");
 
-    /** Uses free local ports. */
-    static TrainingMember in(Path directory) {
+    /** The recorded member and its partner, on free local ports. */
+    static List<TrainingMember> pairIn(Path directory) throws IOException {
         // The sockets stay open until all ports are known, so that the ports differ.
-        try (var plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var tls = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                var peers = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return new TrainingMember(
-                    directory, plain.getLocalPort(), tls.getLocalPort(), peers.getLocalPort());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        List<ServerSocket> sockets = new ArrayList<>();
+        try {
+            var ports = new int[8];
+            for (int i = 0; i < ports.length; i++) {
+                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+                ports[i] = sockets.get(i).getLocalPort();
+            }
+            return List.of(
+                    new TrainingMember(directory, ports[0], ports[1], ports[2], ports[3], true),
+                    new TrainingMember(directory, ports[4], ports[5], ports[6], ports[7], false));
+        } finally {
+            for (ServerSocket socket : sockets) {
+                socket.close();
+            }
         }
     }
 
@@ -62,7 +76,7 @@ record TrainingMember(Path directory, int plainPort, int tlsPort, int peerPort) 
         return directory.resolve("certificates");
     }
 
-    private String file(String name) {
+    String file(String name) {
         return certificates().resolve(name).toString();
     }
 
@@ -86,13 +100,35 @@ record TrainingMember(Path directory, int plainPort, int tlsPort, int peerPort) 
         return builder.redirectOutput(Redirect.appendTo(log().toFile()));
     }
 
+    String name() {
+        return recorded ? "recorded" : "partner";
+    }
+
+    /** One direction between the members has TLS. */
+    private String peerUrl() {
+        return recorded ? "https://127.0.0.1:" + peerTlsPort : "http://127.0.0.1:" + peerPort;
+    }
+
     /** The command that starts it. */
-    List<String> command() {
+    List<String> command(TrainingMember other) {
         List<String> command = new ArrayList<>(List.of("server"));
-        command.add("--data-dir=" + directory.resolve("data"));
+        command.add("--data-dir=" + directory.resolve(name()));
+        command.add("--name=" + name());
+        // It keeps some rows in the memory engine, so both are trained.
+        command.add("--storage=rocksdb");
+        // An overloaded machine must not cause an election.
+        command.add("--election-timeout=20000");
         command.add("--listen-client-urls=" + plainUrl() + "," + tlsUrl());
         command.add("--advertise-client-urls=" + plainUrl());
-        command.add("--cluster=https://127.0.0.1:" + peerPort);
+        command.add(
+                "--listen-peer-urls=http://127.0.0.1:"
+                        + peerPort
+                        + ",https://127.0.0.1:"
+                        + peerTlsPort);
+        command.add("--initial-advertise-peer-urls=" + peerUrl());
+        command.add(
+                "--initial-cluster=%s=%s,%s=%s"
+                        .formatted(name(), peerUrl(), other.name(), other.peerUrl()));
         for (String kind : List.of("", "peer-")) {
             command.add("--" + kind + "cert-file=" + file("member.crt"));
             command.add("--" + kind + "key-file=" + file("member.key"));

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * that members do not pay for classes that they never use: each takes 10 kB of their memory.
  */
 final class TrainingProcess {
-    /** Normally, it takes seconds. The limit is for overloaded machines. */
+    /** Normally, it takes less than a minute. The limit is for overloaded machines. */
     private static final long MINUTES_MAX = 10;
 
     private static final int LINES_SHOWN = 30;
@@ -25,20 +25,40 @@ final class TrainingProcess {
     /** How the names of class archives end. */
     static final String ENDING = AOT ? "aot" : "jsa";
 
+    /**
+     * A cache also has profiles, and tells how far each method was optimized. With half of the
+     * usual thresholds, the methods of requests get to the last level in half of the time.
+     */
+    private static final List<String> PROFILING =
+            List.of(
+                    "-XX:TieredStopAtLevel=4",
+                    "-Dio.metastore.compiler.niceness=0",
+                    "-XX:Tier4InvocationThreshold=2500",
+                    "-XX:Tier4CompileThreshold=7500");
+
+    private static final int PROFILED_WRITES = 8000;
+
+    /** Enough to load the classes. */
+    private static final int LOADING_WRITES = 40;
+
     private TrainingProcess() {}
 
     /** The first words of a command that runs the current Java and writes a class archive. */
     static List<String> recording(Path archive) {
+        List<String> command = java();
+        command.add((AOT ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + archive);
+        return command;
+    }
+
+    private static List<String> java() {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // After a run with C2, later starts take longer, because C2 begins at once.
         command.add("-XX:TieredStopAtLevel=1");
         // Warnings about hundreds of classes that cannot be archived would hide real errors.
         command.add("-Xlog:disable");
         if (Runtime.version().feature() >= 24) {
             command.add("--sun-misc-unsafe-memory-access=allow");
         }
-        command.add((AOT ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + archive);
         return command;
     }
 
@@ -52,19 +72,25 @@ final class TrainingProcess {
     static void run(Path jar, List<String> options, Path archive, Path tools)
             throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("metastore-archive");
-        TrainingMember member = TrainingMember.in(directory);
+        List<TrainingMember> pair = TrainingMember.pairIn(directory);
+        TrainingMember member = pair.get(0);
+        TrainingMember partner = pair.get(1);
         member.issueCertificate();
         List<String> command = recording(archive);
         command.addAll(1, options);
         if (AOT) {
-            // A cache also tells how far each method was optimized. Level 1 would be final.
-            command.add("-XX:TieredStopAtLevel=3");
+            command.addAll(PROFILING);
         }
         command.addAll(List.of("-jar", jar.toString()));
-        command.addAll(member.command());
+        command.addAll(member.command(partner));
+        List<String> beside = java();
+        beside.addAll(List.of("-XX:+UseSerialGC", "-jar", jar.toString()));
+        beside.addAll(partner.command(member));
         try (var interrupted = new ExitHook(() -> end(directory))) {
             Process process = member.builder(command).start();
-            new TrainingRequests(member, process::isAlive).send(tools);
+            Process other = partner.builder(beside).start();
+            new TrainingRequests(member, partner, () -> process.isAlive() && other.isAlive())
+                    .send(tools, AOT ? PROFILED_WRITES : LOADING_WRITES);
             process.destroy();
             if (!process.waitFor(MINUTES_MAX, TimeUnit.MINUTES)) {
                 throw new TrainingFailure("the member did not end");

@@ -35,7 +35,7 @@ final class OutOfMemoryTest {
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                                 "@src/main/jvm/jvm.options",
-                                "-Xmx16m",
+                                "-Xmx32m",
                                 "-cp",
                                 "target/test-classes",
                                 Greedy.class.getName())
