@@ -141,9 +141,16 @@ public final class Etcdctl {
 
     private int help(List<String> rest) {
         Optional<Command> command = takeWord(rest, names()).flatMap(this::find);
+        if (command.isEmpty()) {
+            terminal.print(help.all(commands()));
+            return ExitCodes.OK;
+        }
+        Command named = command.get();
         terminal.print(
-                command.map(known -> help.of(known.name(), known))
-                        .orElseGet(() -> help.all(commands())));
+                takeWord(rest, List.of())
+                        .flatMap(name -> below(named, name))
+                        .map(below -> help.of(named.name() + " " + below.name(), below))
+                        .orElseGet(() -> help.of(named.name(), named)));
         return ExitCodes.OK;
     }
 

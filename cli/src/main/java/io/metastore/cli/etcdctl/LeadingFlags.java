@@ -14,9 +14,20 @@ public final class LeadingFlags {
 
     /**
      * Moves the flags behind the command. Returns the same arguments if they start a member: then
-     * flags come first too, but no command follows them.
+     * flags come first too, but no command follows them. Flags between a group and its command move
+     * behind that, too.
      */
     public static List<String> moved(List<String> arguments) {
+        if (arguments.isEmpty() || arguments.get(0).startsWith("-")) {
+            List<String> moved = behindFirstWord(arguments);
+            return moved.equals(arguments) ? arguments : moved(moved);
+        }
+        List<String> moved = new ArrayList<>(arguments.subList(0, 1));
+        moved.addAll(behindFirstWord(arguments.subList(1, arguments.size())));
+        return moved;
+    }
+
+    private static List<String> behindFirstWord(List<String> arguments) {
         int end = 0;
         while (end < arguments.size() && isKnown(arguments.get(end))) {
             end += takesNext(arguments.get(end)) ? 2 : 1;

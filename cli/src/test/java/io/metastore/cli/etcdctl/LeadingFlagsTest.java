@@ -18,6 +18,8 @@ class LeadingFlagsTest {
         "--user=alice -w json get a, get a --user=alice -w json",
         "-wjson get a, get a -wjson",
         "--hex --endpoints a:1 endpoint status, endpoint status --hex --endpoints a:1",
+        "member --endpoints a:1 list -w table, member list -w table --endpoints a:1",
+        "--hex check --user=bob consistency, check consistency --hex --user=bob",
     })
     void they_can_come_before_a_command(String written, String expected) {
         assertThat(moved(written)).isEqualTo(expected);

@@ -223,4 +223,11 @@ final class UpgradeCommandsTest {
         assertThat(etcdctl.run("u")).isZero();
         assertThat(etcdctl.out()).contains("Usage: etcdctl user");
     }
+
+    @Test
+    void help_before_a_subcommand_shows_the_help_of_that() {
+        assertThat(script.run("help", "upgrade", "finish")).isZero();
+
+        assertThat(script.out()).containsPattern("Usage: \\w+ upgrade finish");
+    }
 }

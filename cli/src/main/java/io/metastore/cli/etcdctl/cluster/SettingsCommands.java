@@ -135,7 +135,9 @@ public final class SettingsCommands {
             try (Client member = call.connectTo(endpoint)) {
                 reports.add(request.apply(endpoint, member.stub(SettingsGrpc::newBlockingStub)));
             } catch (StatusRuntimeException | CommandFailure | ToolFailure e) {
-                call.terminal().note(ControlCharacters.escaped(endpoint + ": " + reason(e)));
+                String reason = reason(e);
+                String line = reason.startsWith(endpoint) ? reason : endpoint + ": " + reason;
+                call.terminal().note(ControlCharacters.escaped(line));
             }
         }
         call.print(new SettingsAnswer(reports));

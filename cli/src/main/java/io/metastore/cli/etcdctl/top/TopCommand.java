@@ -49,9 +49,9 @@ public final class TopCommand {
     private static final String DETAILS =
             """
             All members count for an interval, and only while somebody asks. The view is renewed until q or Ctrl-C.
-            For a member, LATENCY and SYNC are upper bounds for 99% of its requests and disk syncs. PAUSED is the
+            For a member, LATENCY and SYNC are upper bounds for 99% of its requests and disk syncs. PAUSED is the \
             time in which its process did not run. SLOW marks a member that is the cause, not those that wait for it.
-            First come the rows with the largest share of all requests, bytes or watch events. A key with * is
+            First come the rows with the largest share of all requests, bytes or watch events. A key with * is \
             a list, a deletion or a watch of a range. Keys of Kubernetes are grouped by resource.
             With a prefix or a key, it shows who uses those keys. With --client, it shows what that client does.
             With authentication, it needs the role root or metastore-observer.""";
