@@ -33,6 +33,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class FailedSyncIT {
     private static final int DISK_MEGABYTES = 512;
 
+    /** More than the zeros at the end of the log, and the blocks that ext4 has set aside for it. */
+    private static final int LARGE_BYTES = 1_200_000;
+
     @ParameterizedTest
     @CsvSource({"MEMORY", "ROCKSDB"})
     void what_a_member_serves_after_a_failed_sync_outlasts_a_reboot(Storage storage) {
@@ -47,7 +50,8 @@ final class FailedSyncIT {
                 assertThat(member.dataDir().resolve("member/log/segments")).exists();
 
                 disk.exhaustPool();
-                assertThatThrownBy(() -> client.kv().put(put("key/failed", "x".repeat(130_000))))
+                assertThatThrownBy(
+                                () -> client.kv().put(put("key/failed", "x".repeat(LARGE_BYTES))))
                         .isInstanceOf(StatusRuntimeException.class);
                 assertThat(member.awaitExit()).isNotZero();
                 disk.refillPool();
