@@ -1202,7 +1202,7 @@ spec:
                 properties:
                   engine:
                     default: "memory"
-                    description: "Storage engine: memory keeps the data on the heap,\
+                    description: "Storage engine: memory keeps the data in memory,\
                       \ rocksdb on the volume."
                     enum:
                     - "memory"

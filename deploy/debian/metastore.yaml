@@ -8,7 +8,7 @@ name: default
 # The service can only write to /var/lib/metastore.
 data-dir: /var/lib/metastore/data
 
-# memory: all keys must fit on the heap, which gets half of the machine's memory.
+# memory: keys are in memory, and may take a fifth of the machine's.
 # rocksdb: keys are on disk.
 storage: memory
 

@@ -1,7 +1,7 @@
 package io.metastore.app;
 
 import io.metastore.app.config.NodeConfig;
-import io.metastore.app.config.UrlList;
+import io.metastore.settings.UrlList;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quarkus.vertx.http.HttpServerOptionsCustomizer;
 import io.vertx.core.http.HttpServerOptions;

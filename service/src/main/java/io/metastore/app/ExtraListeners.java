@@ -1,8 +1,8 @@
 package io.metastore.app;
 
 import io.metastore.app.config.NodeConfig;
-import io.metastore.app.config.SettingException;
 import io.metastore.app.config.UnixSocket;
+import io.metastore.settings.SettingException;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;

@@ -1,6 +1,6 @@
 package io.metastore.app;
 
-import io.metastore.app.config.UrlList;
+import io.metastore.settings.UrlList;
 import io.netty.util.NetUtil;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;

@@ -1,9 +1,8 @@
 package io.metastore.app;
 
 import io.metastore.address.PeerAddress;
+import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
-import io.metastore.app.config.SettingException;
-import io.metastore.app.config.UrlList;
 import io.metastore.app.metrics.ConsensusMetrics;
 import io.metastore.app.stop.OrderlyStop;
 import io.metastore.connection.ClientConnections;
@@ -28,6 +27,8 @@ import io.metastore.peer.PeerLevels;
 import io.metastore.peer.PeerLimits;
 import io.metastore.raft.jraft.JRaftConsensus;
 import io.metastore.raft.jraft.network.PeerAccess;
+import io.metastore.settings.SettingException;
+import io.metastore.settings.UrlList;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -48,12 +49,13 @@ final class NodeProducer {
 
     @Produces
     @Singleton
-    NodeSettings settings(NodeConfig config, MemberCertificates certificates) {
+    NodeSettings settings(CurrentConfig current, MemberCertificates certificates) {
+        NodeConfig config = current.get();
         boolean forceNewCluster = forcedNewCluster(config).isDue();
         var identity = MemberIdentity.of(config, certificates.peers());
         new LogPlace(config.member().dataDirectory()).remember(config.member().walDirectory());
         NodeSettingsMapping.quotaReduction(config).ifPresent(LOG::info);
-        return NodeSettingsMapping.from(config, identity, forceNewCluster);
+        return NodeSettingsMapping.from(current, identity, forceNewCluster);
     }
 
     @Produces
@@ -75,7 +77,7 @@ final class NodeProducer {
                                 peerAccess(config, certificates, level),
                                 measured),
                         NodeEnvironment.ofThisMachine(
-                                settings.requests().waitingSearchesMax(),
+                                settings.values().count("max-waiting-searches"),
                                 meters,
                                 new LoggedEvents(config, auditLog, level)));
         node.ready().thenRunAsync(forcedNewCluster(config)::done);

@@ -1,8 +1,8 @@
 package io.metastore.app;
 
+import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
-import io.metastore.app.config.SettingValues;
 import io.metastore.member.Identity;
 import io.metastore.node.NodeSettings;
 import io.metastore.node.admission.HeapShares;
@@ -14,6 +14,7 @@ import io.metastore.node.replication.ProposalLimits;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.Peer;
 import io.metastore.raft.ReadMode;
+import io.metastore.settings.SettingValues;
 import io.metastore.watch.WatchLimits;
 import java.net.URI;
 import java.util.LinkedHashMap;
@@ -35,7 +36,8 @@ final class NodeSettingsMapping {
      *
      * @param forceNewCluster whether the member becomes the only one of its cluster
      */
-    static NodeSettings from(NodeConfig config, Identity identity, boolean forceNewCluster) {
+    static NodeSettings from(CurrentConfig current, Identity identity, boolean forceNewCluster) {
+        NodeConfig config = current.get();
         SettingValues values = config.values();
         int requestBytesMax = values.count("max-request-bytes");
         long timeoutMillis = NodeSettings.requestTimeoutMillis(values.count("election-timeout"));
@@ -63,14 +65,11 @@ final class NodeSettingsMapping {
                         values.flag("auto-repair")),
                 new Placement(
                         values.count("leader-priority"), values.flag("learner-serves-clients")),
-                values.whole("snapshot-count"),
-                values.count("max-txn-ops"),
-                values.millis("warning-apply-duration"),
                 config.compaction(),
                 config.verification(),
                 new SpaceLimits(quotaBytes(config), diskReserveBytes(config), messageBytes(config)),
-                config.requests(),
-                config.auth());
+                config.auth(),
+                current::values);
     }
 
     static OptionalLong diskReserveBytes(NodeConfig config) {

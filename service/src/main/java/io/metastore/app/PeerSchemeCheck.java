@@ -2,9 +2,9 @@ package io.metastore.app;
 
 import io.metastore.address.PeerAddress;
 import io.metastore.app.config.NodeConfig;
-import io.metastore.app.config.SettingException;
-import io.metastore.app.config.UrlList;
 import io.metastore.raft.Peer;
+import io.metastore.settings.SettingException;
+import io.metastore.settings.UrlList;
 import java.net.URI;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.metastore.app;
 
-import io.metastore.app.config.SettingException;
 import io.metastore.app.reload.ReloadSignal;
 import io.metastore.app.sources.ServerSettings;
 import io.metastore.app.start.StartChecks;
@@ -9,6 +8,7 @@ import io.metastore.jdk.Threads;
 import io.metastore.log.LogOutputs;
 import io.metastore.log.LogSettings;
 import io.metastore.log.Occasional;
+import io.metastore.settings.SettingException;
 import io.quarkus.runtime.LaunchMode;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package io.metastore.app;
 
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
-import io.metastore.app.config.SettingException;
 import io.metastore.app.reload.LogLevel;
 import io.metastore.app.reload.Reloads;
 import io.metastore.connection.ClientConnections;
@@ -12,6 +11,7 @@ import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
 import io.metastore.node.SettingsChange;
 import io.metastore.node.settings.SettingsService;
+import io.metastore.settings.SettingException;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -34,7 +34,7 @@ final class ReloadProducer {
         current.follow(
                 config ->
                         SettingsChange.apply(
-                                node, NodeSettingsMapping.from(config, node.identity(), false)));
+                                node, NodeSettingsMapping.from(current, node.identity(), false)));
         // The thread starts with its first task, so most members never have it.
         var thread = new ScheduledThreadPoolExecutor(1, Threads.named("metastore-reload"));
         thread.setRemoveOnCancelPolicy(true);

@@ -1,12 +1,12 @@
 package io.metastore.cli;
 
 import io.metastore.app.NodeRunner;
-import io.metastore.app.config.SettingException;
 import io.metastore.app.sources.SettingsResolver;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.log.LogOutputs;
 import io.metastore.log.LogSettings;
+import io.metastore.settings.SettingException;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

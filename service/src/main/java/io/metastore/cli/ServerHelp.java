@@ -1,10 +1,10 @@
 package io.metastore.cli;
 
-import io.metastore.app.config.Setting;
-import io.metastore.app.config.SettingStatus;
-import io.metastore.app.config.SettingsTable;
-import io.metastore.app.config.Topic;
 import io.metastore.cli.command.HelpText;
+import io.metastore.settings.Setting;
+import io.metastore.settings.SettingStatus;
+import io.metastore.settings.SettingsTable;
+import io.metastore.settings.Topic;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -87,14 +87,18 @@ public final class Node implements AutoCloseable {
         stores = Stores.of(storage);
         stores.level().beforeEachLevel(environment.events()::levelMet);
         stats = new NodeStats(environment.nanoTime());
-        meter = new ApplyMeter(stats, environment, settings.slowApplyMillis() * 1_000_000);
+        meter =
+                new ApplyMeter(
+                        stats,
+                        environment,
+                        () -> settings.values().millis("warning-apply-duration") * 1_000_000);
         replication = Replication.of(settings, stores, consensus, environment, stats);
 
         messages =
                 new MessageMemory(
                         settings.space().messageBytes(),
                         settings.proposals().timeoutMillis(),
-                        settings.requests().stallMillisMax(),
+                        settings.values().millis("connection-stall-timeout"),
                         environment.nanoTime());
         cluster = new ClusterView(settings.identity(), stores.members(), settings.placement());
         membership =
@@ -211,7 +215,11 @@ public final class Node implements AutoCloseable {
                 stores,
                 new EntryApplier(stores, applier, replication.proposals(), watches, meter),
                 new StateSnapshots(
-                        stores, settings.snapshotEntries(), consensus, stats, environment),
+                        stores,
+                        settings.values().whole("snapshot-count"),
+                        consensus,
+                        stats,
+                        environment),
                 new RoleTracker(
                         replication.leadership(), replication.leaseClock(), stores.leases()),
                 new StateReactions(

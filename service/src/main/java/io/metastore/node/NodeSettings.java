@@ -1,7 +1,6 @@
 package io.metastore.node;
 
 import io.metastore.member.Identity;
-import io.metastore.node.admission.RequestLimits;
 import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.kv.KvLimits;
@@ -11,23 +10,24 @@ import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.node.replication.ProposalLimits;
 import io.metastore.raft.ConsensusConfig;
+import io.metastore.settings.SettingValues;
 import io.metastore.watch.WatchLimits;
 import java.nio.file.Path;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
- * The settings of a node.
+ * The settings of a node. A part reads a setting by its name, from {@link #values()}. The other
+ * components are derived from several settings, or from the machine.
  *
  * @param stateDirectory where the engine keeps its files, if it has any
  * @param reconfiguration how the member list may change
  * @param placement whether this member should lead, and what it serves as a learner
- * @param snapshotEntries log entries after which a snapshot is taken
- * @param txnOpsMax operations that one list of a txn may hold
- * @param slowApplyMillis how long an entry may take to apply before it counts as slow
  * @param compaction how old versions are removed
  * @param verification when members compare their data
  * @param space how much space the member may use
- * @param requests what the requests of clients may occupy
  * @param auth how clients sign in
+ * @param current the values in effect, which a reload replaces
  */
 public record NodeSettings(
         Identity identity,
@@ -37,14 +37,11 @@ public record NodeSettings(
         WatchLimits watches,
         ReconfigurationRules reconfiguration,
         Placement placement,
-        long snapshotEntries,
-        int txnOpsMax,
-        long slowApplyMillis,
         CompactionSettings compaction,
         VerificationSettings verification,
         SpaceLimits space,
-        RequestLimits requests,
-        AuthSettings auth) {
+        AuthSettings auth,
+        Supplier<SettingValues> current) {
     /** Time that a request has on top of two elections before it is given up. */
     private static final long REQUEST_MILLIS = 5000;
 
@@ -59,7 +56,17 @@ public record NodeSettings(
         return (millis + 999) / 1000;
     }
 
+    /** Whoever uses a reloadable setting asks each time. */
+    public SettingValues values() {
+        return current.get();
+    }
+
+    /** Tells the value of a setting each time that it is asked. */
+    IntSupplier count(String name) {
+        return () -> values().count(name);
+    }
+
     KvLimits kvLimits() {
-        return new KvLimits(proposals.requestBytesMax(), txnOpsMax);
+        return new KvLimits(proposals.requestBytesMax(), values().count("max-txn-ops"));
     }
 }

@@ -76,6 +76,6 @@ record Replication(
                         environment.timer(),
                         stats,
                         timeoutMillis,
-                        settings.requests().waitingReadsMax()));
+                        settings.count("max-waiting-reads")));
     }
 }

@@ -115,7 +115,7 @@ public final class Tenant {
                         environment.timer(),
                         settings.identity().memberId());
         guards = new SpaceGuards(settings.space(), stores, alarms, log.disk(), log.leaderDisk());
-        lockWaiters = new Waiters(settings.requests().lockWaitersMax());
+        lockWaiters = new Waiters(settings.count("max-lock-waiters"));
         watches = createWatchHub();
         stores.auth().onChange(watches::permissionsChanged);
         authentication =
@@ -195,7 +195,7 @@ public final class Tenant {
                 new HashService(stores.keys().hasher(), headers, node.guard, environment),
                 new BackupService(
                         stores.engine(),
-                        settings.requests().backupsMax(),
+                        settings.values().count("max-concurrent-snapshots"),
                         environment.executors().backups(),
                         StateSnapshots.durations(environment.meters()),
                         environment.nanoTime()),
@@ -233,24 +233,22 @@ public final class Tenant {
                         new LargeResponseWarning(environment)),
                 reads,
                 guards.admission(),
-                settings.kvLimits());
+                settings::kvLimits);
     }
 
     private LeaseService createLeases() {
-        var service =
-                new LeaseService(
-                        new LeaseReader(
-                                stores.engine(),
-                                stores.leases(),
-                                node.replication.leaseClock(),
-                                headers,
-                                environment.executors().workers()),
-                        new LeaseGrants(settings.leaseTtlSecondsMin(), environment.randomLongs()),
-                        proposer,
-                        reads,
-                        guards.admission());
-        service.setMax(settings.requests().leasesMax());
-        return service;
+        return new LeaseService(
+                new LeaseReader(
+                        stores.engine(),
+                        stores.leases(),
+                        node.replication.leaseClock(),
+                        headers,
+                        environment.executors().workers()),
+                new LeaseGrants(settings.leaseTtlSecondsMin(), environment.randomLongs()),
+                proposer,
+                reads,
+                guards.admission(),
+                settings.count("max-leases"));
     }
 
     private StandbyService createStandby() {

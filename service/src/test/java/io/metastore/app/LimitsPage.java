@@ -1,9 +1,9 @@
 package io.metastore.app;
 
-import io.metastore.app.config.Setting;
-import io.metastore.app.config.SettingsTable;
 import io.metastore.connection.ConnectionLimits;
 import io.metastore.peer.PeerListener;
+import io.metastore.settings.Setting;
+import io.metastore.settings.SettingsTable;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -7,6 +7,7 @@ import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
+import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.NodeConfigMapping;
 import io.metastore.app.metrics.RegistryMeters;
@@ -119,7 +120,9 @@ class NodeMetricsTest {
         node =
                 new Node(
                         NodeSettingsMapping.from(
-                                config, NodeSettingsMapping.identity(config), false),
+                                new CurrentConfig(config),
+                                NodeSettingsMapping.identity(config),
+                                false),
                         new StateStorage(
                                 engine,
                                 SnapshotFileFormat.writer(engine),

@@ -2,6 +2,7 @@ package io.metastore.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.NodeConfigMapping;
 import io.metastore.node.admission.HeapShares;
@@ -16,7 +17,8 @@ final class NodeSettingsMappingTest {
         NodeConfig config =
                 NodeConfigMapping.from(
                         Map.of("storage", storage, "quota-backend-bytes", configured));
-        return NodeSettingsMapping.from(config, NodeSettingsMapping.identity(config), false)
+        return NodeSettingsMapping.from(
+                        new CurrentConfig(config), NodeSettingsMapping.identity(config), false)
                 .space()
                 .quotaBytes();
     }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.NodeConfigMapping;
-import io.metastore.app.config.SettingException;
 import io.metastore.raft.Peer;
+import io.metastore.settings.SettingException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -106,7 +106,8 @@ public final class ReplicaFixture {
                                 applier,
                                 proposals,
                                 watches,
-                                new ApplyMeter(stats, environment.environment(), Long.MAX_VALUE)),
+                                new ApplyMeter(
+                                        stats, environment.environment(), () -> Long.MAX_VALUE)),
                         new StateSnapshots(
                                 stores,
                                 SNAPSHOT_ENTRIES,
@@ -152,7 +153,7 @@ public final class ReplicaFixture {
 
     public LinearizableReads reads(long timeoutMillis) {
         return new LinearizableReads(
-                consensus, leadership, timer.scheduler(), stats, timeoutMillis, 100);
+                consensus, leadership, timer.scheduler(), stats, timeoutMillis, () -> 100);
     }
 
     public static Command put(String key, long lease) {

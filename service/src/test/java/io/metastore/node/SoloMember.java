@@ -10,7 +10,6 @@ import io.metastore.log.AuditLog;
 import io.metastore.log.LogLine;
 import io.metastore.member.Identity;
 import io.metastore.metrics.Meters;
-import io.metastore.node.admission.RequestLimits;
 import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.health.Surroundings;
@@ -26,10 +25,12 @@ import io.metastore.raft.Activity;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.Peer;
 import io.metastore.raft.ReadMode;
+import io.metastore.settings.SettingValues;
 import io.metastore.verification.Inconsistency;
 import io.metastore.watch.WatchLimits;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -150,6 +151,15 @@ public final class SoloMember implements AutoCloseable {
                         .addPeerURLs("http://127.0.0.1:1")
                         .build();
         Peer peer = new Peer(1, "127.0.0.1", 1);
+        var values =
+                new SettingValues(
+                        Map.of(
+                                "snapshot-count",
+                                "1000000",
+                                "warning-apply-duration",
+                                "PT100S",
+                                "max-concurrent-snapshots",
+                                "" + BACKUPS_MAX));
         return new NodeSettings(
                 new Identity(clusterId, 1, "m1", List.of("http://127.0.0.1:2"), List.of(self)),
                 new ConsensusConfig(
@@ -169,17 +179,14 @@ public final class SoloMember implements AutoCloseable {
                 WatchLimits.defaults(),
                 new ReconfigurationRules(true, 1, TIMEOUT_MILLIS),
                 placement,
-                1_000_000,
-                128,
-                100_000,
                 new CompactionSettings(
                         1_000,
                         10,
                         new AutoCompactionSettings(AutoCompactionSettings.Mode.REVISION, 0)),
                 new VerificationSettings(false, false, 0, 0),
                 new SpaceLimits(-1, OptionalLong.of(0), 256 << 20),
-                new RequestLimits(10_000, 65_536, 256, BACKUPS_MAX, 3_000, 0),
-                AuthSettings.DEFAULT);
+                AuthSettings.DEFAULT,
+                () -> values);
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
 import io.metastore.node.NodeSettings;
 import io.metastore.node.access.Caller;
-import io.metastore.node.admission.RequestLimits;
 import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.maintenance.AutoCompactionSettings;
@@ -23,6 +22,7 @@ import io.metastore.node.runtime.NodeEvents;
 import io.metastore.raft.ConsensusConfig;
 import io.metastore.raft.Peer;
 import io.metastore.raft.ReadMode;
+import io.metastore.settings.SettingValues;
 import io.metastore.simulation.process.Hazards;
 import io.metastore.simulation.process.Lane;
 import io.metastore.simulation.process.Process;
@@ -37,6 +37,7 @@ import io.metastore.watch.WatchLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -215,6 +216,13 @@ final class SimulatedMember {
                         .map(member -> new Peer(member, "127.0.0.1", member.intValue()))
                         .toList();
         int port = joined.isEmpty() ? (int) id : 1;
+        var values =
+                new SettingValues(
+                        Map.of(
+                                "snapshot-count",
+                                "" + SNAPSHOT_ENTRIES,
+                                "warning-apply-duration",
+                                "PT1000H"));
         return new NodeSettings(
                 joined.isEmpty()
                         ? new Identity(
@@ -238,15 +246,12 @@ final class SimulatedMember {
                 new WatchLimits(1_000, 100, 4, 2_000, 500, 5, 500, 3, 500, 100, 3_000_000_000L),
                 new ReconfigurationRules(false, 3, REQUEST_MILLIS_MAX, cluster.hasAutoRepair()),
                 new Placement(leaderPriority, false),
-                SNAPSHOT_ENTRIES,
-                128,
-                Long.MAX_VALUE / 2_000_000,
                 new CompactionSettings(
                         7, 10, new AutoCompactionSettings(AutoCompactionSettings.Mode.REVISION, 0)),
                 new VerificationSettings(false, true, 4_000, 3_000),
                 new SpaceLimits(-1, OptionalLong.of(0), 64 << 20),
-                new RequestLimits(10_000, 65_536, 256, 2, 3_000, 0),
-                AuthSettings.DEFAULT);
+                AuthSettings.DEFAULT,
+                () -> values);
     }
 
     /** Ends the process in the middle of whatever it does. */

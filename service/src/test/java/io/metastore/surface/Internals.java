@@ -43,9 +43,6 @@ final class Internals {
         }
     }
 
-    boolean hasMethod(String name) {
-        return Arrays.stream(type.getDeclaredMethods()).anyMatch(m -> m.getName().equals(name));
-    }
 
     Object callStatic(String name, Object... arguments) {
         // A static method ignores its receiver.

@@ -1,10 +1,9 @@
 package io.metastore.surface;
 
-import io.metastore.app.config.Setting;
-import io.metastore.app.config.SettingStatus;
-import io.metastore.app.config.SettingsTable;
-import io.metastore.app.config.ValueType;
-import java.util.Collection;
+import io.metastore.settings.Setting;
+import io.metastore.settings.SettingStatus;
+import io.metastore.settings.SettingsTable;
+import io.metastore.settings.ValueType;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -21,11 +20,7 @@ final class SettingSurface {
 
     void addAll() {
         SettingsTable.all().forEach(this::add);
-        // Not every release has them.
-        Internals table = Internals.of("app.config.SettingsTable");
-        if (table.hasMethod("experimental")) {
-            ((Collection<?>) table.callStatic("experimental")).forEach(one -> add((Setting) one));
-        }
+        SettingsTable.experimental().forEach(this::add);
         for (Object section : ((Map<?, ?>) fileKeys.constant("SECTIONS")).keySet()) {
             addFileKey(section + ".*");
         }

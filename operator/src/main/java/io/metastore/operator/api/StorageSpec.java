@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record StorageSpec(
         @Default("memory")
                 @JsonPropertyDescription(
-                        "Storage engine: memory keeps the data on the heap, rocksdb on the volume.")
+                        "Storage engine: memory keeps the data in memory, rocksdb on the volume.")
                 @Nullable StorageEngine engine,
         @Default("10Gi")
                 @Size(min = 1, max = 32)

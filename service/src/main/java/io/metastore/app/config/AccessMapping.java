@@ -2,6 +2,8 @@ package io.metastore.app.config;
 
 import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.auth.JwtSettings;
+import io.metastore.settings.SettingException;
+import io.metastore.settings.SettingValues;
 import io.metastore.text.GoDuration;
 import java.io.IOException;
 import java.nio.file.Path;

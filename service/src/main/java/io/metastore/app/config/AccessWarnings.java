@@ -1,5 +1,6 @@
 package io.metastore.app.config;
 
+import io.metastore.settings.SettingValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

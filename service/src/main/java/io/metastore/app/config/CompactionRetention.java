@@ -2,6 +2,7 @@ package io.metastore.app.config;
 
 import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.maintenance.AutoCompactionSettings.Mode;
+import io.metastore.settings.SettingException;
 import io.metastore.text.GoDuration;
 import io.metastore.text.Times;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.metastore.app.config;
 
+import io.metastore.settings.SettingException;
 import io.metastore.text.NearestName;
 import java.util.HashMap;
 import java.util.List;

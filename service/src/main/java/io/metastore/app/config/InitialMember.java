@@ -1,5 +1,7 @@
 package io.metastore.app.config;
 
+import io.metastore.settings.SettingException;
+import io.metastore.settings.UrlList;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.metastore.log.LogSettings;
 import io.metastore.log.Rotation;
+import io.metastore.settings.SettingException;
+import io.metastore.settings.SettingValues;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;

@@ -4,10 +4,10 @@ import io.metastore.connection.ConnectionLimits;
 import io.metastore.console.ConsoleSettings;
 import io.metastore.log.LogSettings;
 import io.metastore.log.Rotation;
-import io.metastore.node.admission.RequestLimits;
 import io.metastore.node.auth.AuthSettings;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
+import io.metastore.settings.SettingValues;
 import io.metastore.tls.issue.SelfSignedCertificate;
 import io.metastore.tls.member.TlsSettings;
 import java.net.InetSocketAddress;
@@ -21,8 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All settings of one member, checked. Immutable. {@link NodeConfigMapping} makes it and says how
- * to add a setting.
+ * All settings of one member, checked. Immutable. {@link NodeConfigMapping} makes it.
  *
  * <p>Most settings are read by their names, from {@link #values()}. The components are those that
  * depend on each other, or need more checks than their rows in the table.
@@ -34,7 +33,6 @@ public record NodeConfig(
         Member member,
         Urls urls,
         Cluster cluster,
-        RequestLimits requests,
         ConnectionLimits connections,
         CompactionSettings compaction,
         VerificationSettings verification,

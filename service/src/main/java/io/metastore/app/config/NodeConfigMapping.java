@@ -3,9 +3,13 @@ package io.metastore.app.config;
 import io.metastore.app.config.NodeConfig.Storage;
 import io.metastore.connection.ConnectionLimits;
 import io.metastore.console.ConsoleSettings;
-import io.metastore.node.admission.RequestLimits;
 import io.metastore.node.maintenance.CompactionSettings;
 import io.metastore.node.maintenance.VerificationSettings;
+import io.metastore.settings.Setting;
+import io.metastore.settings.SettingException;
+import io.metastore.settings.SettingValues;
+import io.metastore.settings.SettingsTable;
+import io.metastore.settings.UrlList;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -19,18 +23,11 @@ import java.util.stream.Stream;
 /**
  * Makes the {@link NodeConfig} from the values of the settings.
  *
- * <p>To add a setting, write its row in {@link ServingRows} or {@link StartingRows}. Flags,
- * variables, configuration file, help and documentation follow from the row. Then read it by its
- * name from {@link NodeConfig#values()}, where {@code app} creates the object that needs it. Read
- * it here only if a value that the row allows can still be wrong, so that the member does not
- * start. If it can change while the member runs, mark the row RELOADABLE, and see {@link
- * CurrentConfig}.
+ * <p>A setting is read here only if a value that its row allows can still be wrong, so that the
+ * member does not start.
  */
 public final class NodeConfigMapping {
     private static final String ETCD_CLUSTER_DEFAULT = "default=http://localhost:2380";
-
-    /** How often the member looks for such connections. */
-    private static final long STALL_MILLIS_MIN = 100;
 
     private NodeConfigMapping() {}
 
@@ -49,7 +46,6 @@ public final class NodeConfigMapping {
                         member,
                         urls,
                         cluster(values, urls),
-                        requests(values),
                         connections(values),
                         compaction(values),
                         verification(values),
@@ -80,7 +76,6 @@ public final class NodeConfigMapping {
                 running.member(),
                 running.urls(),
                 running.cluster(),
-                requests(values),
                 connections(values),
                 compaction(values),
                 running.verification(),
@@ -147,16 +142,6 @@ public final class NodeConfigMapping {
                 srv,
                 values.text("initial-cluster-state").equals("existing"),
                 values.flag("force-new-cluster"));
-    }
-
-    private static RequestLimits requests(SettingValues values) {
-        return new RequestLimits(
-                values.count("max-lock-waiters"),
-                values.count("max-waiting-reads"),
-                values.count("max-waiting-searches"),
-                values.count("max-concurrent-snapshots"),
-                values.millis("connection-stall-timeout", STALL_MILLIS_MIN),
-                values.count("max-leases"));
     }
 
     private static ConnectionLimits connections(SettingValues values) {

@@ -1,6 +1,9 @@
 package io.metastore.app.config;
 
 import io.metastore.address.UrlHosts;
+import io.metastore.settings.SettingException;
+import io.metastore.settings.SettingValues;
+import io.metastore.settings.UrlList;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -10,6 +13,9 @@ import java.util.regex.Pattern;
 
 /** What must hold between settings; the same rules as etcd's, with texts that say what to do. */
 final class NodeConfigRules {
+    /** How often the member looks for connections without progress. */
+    private static final long STALL_MILLIS_MIN = 100;
+
     private static final int ELECTION_HEARTBEATS_MIN = 5;
     private static final int ELECTION_TIMEOUT_MILLIS_MAX = 50_000;
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
@@ -37,6 +43,7 @@ final class NodeConfigRules {
         metricsApart(node.urls());
         SecurityRules.check(node);
         checkCluster(node);
+        var unusedStall = values.millis("connection-stall-timeout", STALL_MILLIS_MIN);
         // For its errors, which should come before the member opens its data.
         var unused = TracingMapping.from(values, System.getenv());
     }

@@ -1,6 +1,9 @@
 package io.metastore.app.config;
 
 import io.metastore.address.UrlHosts;
+import io.metastore.settings.SettingException;
+import io.metastore.settings.SettingValues;
+import io.metastore.settings.UrlList;
 import io.metastore.tls.AllowedNames;
 import io.metastore.tls.KeyFiles;
 import io.metastore.tls.TrustSettings;

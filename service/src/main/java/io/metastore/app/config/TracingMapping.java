@@ -1,5 +1,7 @@
 package io.metastore.app.config;
 
+import io.metastore.settings.SettingException;
+import io.metastore.settings.SettingValues;
 import io.metastore.tracing.TracingSettings;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -1,9 +1,9 @@
 package io.metastore.app.reload;
 
 import io.metastore.api.admin.LogLevelResponse;
-import io.metastore.app.config.SettingsTable;
 import io.metastore.log.LogLine;
 import io.metastore.node.settings.SettingsRejectedException;
+import io.metastore.settings.SettingsTable;
 import io.metastore.text.GoDuration;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;

@@ -1,7 +1,7 @@
 package io.metastore.app.reload;
 
 import io.metastore.app.config.NodeConfig;
-import io.metastore.app.config.SettingException;
+import io.metastore.settings.SettingException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

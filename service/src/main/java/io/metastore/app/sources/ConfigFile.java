@@ -1,10 +1,10 @@
 package io.metastore.app.sources;
 
-import io.metastore.app.config.Setting;
-import io.metastore.app.config.SettingException;
-import io.metastore.app.config.SettingsTable;
 import io.metastore.input.YamlFile;
 import io.metastore.input.YamlFile.Scalar;
+import io.metastore.settings.Setting;
+import io.metastore.settings.SettingException;
+import io.metastore.settings.SettingsTable;
 import io.metastore.text.NearestName;
 import io.metastore.text.Reasons;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.metastore.app.sources;
 
-import io.metastore.app.config.ExperimentalNames;
 import io.metastore.app.config.FeatureGates;
-import io.metastore.app.config.Setting;
-import io.metastore.app.config.ValueType;
+import io.metastore.settings.ExperimentalNames;
+import io.metastore.settings.Setting;
+import io.metastore.settings.ValueType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.metastore.app.sources;
 
-import io.metastore.app.config.Setting;
-import io.metastore.app.config.ValueType;
 import io.metastore.input.YamlFile.Scalar;
+import io.metastore.settings.Setting;
+import io.metastore.settings.ValueType;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.metastore.app.sources;
 
-import io.metastore.app.config.Setting;
-import io.metastore.app.config.SettingException;
-import io.metastore.app.config.SettingsTable;
-import io.metastore.app.config.ValueType;
+import io.metastore.settings.Setting;
+import io.metastore.settings.SettingException;
+import io.metastore.settings.SettingsTable;
+import io.metastore.settings.ValueType;
 import io.metastore.text.NearestName;
 import java.util.ArrayDeque;
 import java.util.Deque;

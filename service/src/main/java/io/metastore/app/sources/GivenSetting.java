@@ -1,7 +1,7 @@
 package io.metastore.app.sources;
 
-import io.metastore.app.config.Setting;
-import io.metastore.app.config.SettingException;
+import io.metastore.settings.Setting;
+import io.metastore.settings.SettingException;
 import io.metastore.text.ByteSize;
 
 /**

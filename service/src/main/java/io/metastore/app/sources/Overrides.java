@@ -1,8 +1,8 @@
 package io.metastore.app.sources;
 
-import io.metastore.app.config.Setting;
-import io.metastore.app.config.SettingException;
-import io.metastore.app.config.SettingsTable;
+import io.metastore.settings.Setting;
+import io.metastore.settings.SettingException;
+import io.metastore.settings.SettingsTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.metastore.app.sources;
 
 import io.metastore.address.UrlHosts;
-import io.metastore.app.config.SettingsTable;
 import io.metastore.app.config.UnixSocket;
+import io.metastore.settings.SettingsTable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -1,9 +1,9 @@
 package io.metastore.app.sources;
 
 import io.metastore.address.UrlHosts;
-import io.metastore.app.config.Setting;
-import io.metastore.app.config.SettingException;
-import io.metastore.app.config.SettingsTable;
+import io.metastore.settings.Setting;
+import io.metastore.settings.SettingException;
+import io.metastore.settings.SettingsTable;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;

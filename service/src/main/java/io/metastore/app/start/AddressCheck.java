@@ -1,7 +1,7 @@
 package io.metastore.app.start;
 
-import io.metastore.app.config.SettingException;
 import io.metastore.app.config.UnixSocket;
+import io.metastore.settings.SettingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

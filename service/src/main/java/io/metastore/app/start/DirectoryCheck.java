@@ -1,9 +1,9 @@
 package io.metastore.app.start;
 
-import io.metastore.app.config.SettingException;
 import io.metastore.datadir.StartDirectory;
 import io.metastore.raft.DirectoryInUseException;
 import io.metastore.raft.jraft.storage.DirectoryLock;
+import io.metastore.settings.SettingException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

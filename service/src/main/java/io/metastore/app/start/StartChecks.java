@@ -1,7 +1,7 @@
 package io.metastore.app.start;
 
 import io.metastore.app.config.NodeConfig;
-import io.metastore.app.config.SettingException;
+import io.metastore.settings.SettingException;
 import io.metastore.tls.UnusableCertificateException;
 import io.metastore.tls.member.Certificates;
 import io.metastore.tls.member.TlsSettings;

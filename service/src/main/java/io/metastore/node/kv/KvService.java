@@ -31,14 +31,14 @@ public final class KvService {
     private final KvWriter writer;
     private final LinearizableReads reads;
     private final Admission admission;
-    private volatile KvLimits limits;
+    private final Supplier<KvLimits> limits;
 
     public KvService(
             KvReader reader,
             KvWriter writer,
             LinearizableReads reads,
             Admission admission,
-            KvLimits limits) {
+            Supplier<KvLimits> limits) {
         this.reader = reader;
         this.writer = writer;
         this.reads = reads;
@@ -47,11 +47,7 @@ public final class KvService {
     }
 
     public KvLimits limits() {
-        return limits;
-    }
-
-    public void setLimits(KvLimits limits) {
-        this.limits = limits;
+        return limits.get();
     }
 
     public CompletionStage<RangeResponse> range(RangeRequest request, Caller caller) {
@@ -68,7 +64,7 @@ public final class KvService {
         CompletionStage<Void> checked = checked(() -> KvChecks.rangeStream(request));
         if (SortedPieces.isWanted(request)) {
             return checked.thenCompose(valid -> range(request, caller))
-                    .thenApply(whole -> new SortedPieces(whole, limits.requestBytesMax()));
+                    .thenApply(whole -> new SortedPieces(whole, limits().requestBytesMax()));
         }
         return checked.thenCompose(valid -> upToDate(request, request.getSerializable(), caller))
                 .thenCompose(point -> open(request, caller));
@@ -99,7 +95,7 @@ public final class KvService {
             return write(request, () -> writer.txn(request, caller), caller);
         }
         Supplier<CompletionStage<TxnResponse>> read = () -> reader.txn(request, caller.executor());
-        return checked(() -> TxnChecks.txn(request, limits.txnOpsMax()))
+        return checked(() -> TxnChecks.txn(request, limits().txnOpsMax()))
                 .thenCompose(valid -> upToDate(request, TxnReads.isSerializable(request), caller))
                 .thenCompose(point -> caller.reading(request, check -> check.txn(request), read));
     }
@@ -115,7 +111,7 @@ public final class KvService {
         Consumer<PermissionCheck> permission = check -> check.txn(request);
         return admission
                 .admit(RequestCosts.txn(request), caller.executor())
-                .thenRun(() -> TxnChecks.txn(request, limits.txnOpsMax()))
+                .thenRun(() -> TxnChecks.txn(request, limits().txnOpsMax()))
                 .thenCompose(valid -> caller.changing(request, permission, write));
     }
 
@@ -124,7 +120,7 @@ public final class KvService {
                 request,
                 check -> check.range(request),
                 () ->
-                        reader.open(request, limits.requestBytesMax(), caller.executor())
+                        reader.open(request, limits().requestBytesMax(), caller.executor())
                                 .thenApply(pieces -> new CountedPieces(pieces, request, caller)));
     }
 

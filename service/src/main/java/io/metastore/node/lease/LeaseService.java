@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -40,19 +41,23 @@ public final class LeaseService {
     private final LinearizableReads reads;
     private final Admission admission;
     private final LongAdder refusals = new LongAdder();
-    private volatile int max;
+
+    /** The most leases that there may be; 0 for no limit. */
+    private final IntSupplier max;
 
     public LeaseService(
             LeaseReader reader,
             LeaseGrants grants,
             Proposer proposals,
             LinearizableReads reads,
-            Admission admission) {
+            Admission admission,
+            IntSupplier max) {
         this.reader = reader;
         this.grants = grants;
         this.proposals = proposals;
         this.reads = reads;
         this.admission = admission;
+        this.max = max;
     }
 
     public void measure(Meters meters) {
@@ -60,11 +65,6 @@ public final class LeaseService {
                 "metastore_lease_refusals_total",
                 "Number of leases that were refused at max-leases.",
                 refusals::sum);
-    }
-
-    /** Limits the number of leases, unless it is 0. */
-    public void setMax(int leases) {
-        max = leases;
     }
 
     public CompletionStage<LeaseGrantResponse> grant(LeaseGrantRequest request, Caller caller) {
@@ -77,7 +77,7 @@ public final class LeaseService {
 
     private CompletionStage<LeaseGrantResponse> proposeGrant(
             LeaseGrantRequest request, Caller caller) {
-        int limit = max;
+        int limit = max.getAsInt();
         if (limit > 0 && reader.count() >= limit) {
             refusals.increment();
             throw EtcdError.TOO_MANY_REQUESTS.exception();

@@ -3,17 +3,18 @@ package io.metastore.node.lock;
 import io.metastore.metrics.Meters;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.IntSupplier;
 
 /** Counts the requests that wait for a lock or an election, and limits their number. Any thread. */
 public final class Waiters {
-    private volatile int max;
+    private final IntSupplier max;
     private final AtomicInteger waiting = new AtomicInteger();
     private final LongAdder rejected = new LongAdder();
 
     /**
      * @param max how many may wait at the same time; further ones are rejected
      */
-    public Waiters(int max) {
+    public Waiters(IntSupplier max) {
         this.max = max;
     }
 
@@ -28,13 +29,9 @@ public final class Waiters {
                 rejected::sum);
     }
 
-    public void setMax(int max) {
-        this.max = max;
-    }
-
     /** Returns false if there are too many. */
     boolean add() {
-        if (waiting.incrementAndGet() <= max) {
+        if (waiting.incrementAndGet() <= max.getAsInt()) {
             return true;
         }
         waiting.decrementAndGet();

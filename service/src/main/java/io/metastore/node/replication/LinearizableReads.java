@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,7 @@ public final class LinearizableReads {
     private final TaskScheduler timer;
     private final NodeStats stats;
     private final long timeoutNanos;
-    private volatile int waitingMax;
+    private final IntSupplier waitingMax;
 
     private final Object lock = new Object();
     private List<WaitingRead> waiting = new ArrayList<>();
@@ -58,17 +59,13 @@ public final class LinearizableReads {
             TaskScheduler timer,
             NodeStats stats,
             long timeoutMillis,
-            int waitingMax) {
+            IntSupplier waitingMax) {
         this.consensus = consensus;
         this.leadership = leadership;
         this.timer = timer;
         this.stats = stats;
         this.timeoutNanos = timeoutMillis * 1_000_000;
         this.waitingMax = waitingMax;
-    }
-
-    public void setWaitingMax(int max) {
-        waitingMax = max;
     }
 
     /**
@@ -115,7 +112,7 @@ public final class LinearizableReads {
             if (refused != null) {
                 return CompletableFuture.failedFuture(refused);
             }
-            if (unanswered >= waitingMax) {
+            if (unanswered >= waitingMax.getAsInt()) {
                 return CompletableFuture.failedFuture(EtcdError.TOO_MANY_REQUESTS.exception());
             }
             unanswered++;

@@ -12,6 +12,7 @@ import io.metastore.node.runtime.NodeStats;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
 /**
@@ -23,7 +24,7 @@ public final class ApplyMeter {
 
     private final NodeStats stats;
     private final NodeEnvironment environment;
-    private volatile long slowNanos;
+    private final LongSupplier slowNanos;
     private final SlowWork slow;
     private final LongConsumer commits;
     private final LongAdder slowEntries;
@@ -31,7 +32,7 @@ public final class ApplyMeter {
     /**
      * @param slowNanos how long an entry may take before it counts as slow
      */
-    public ApplyMeter(NodeStats stats, NodeEnvironment environment, long slowNanos) {
+    public ApplyMeter(NodeStats stats, NodeEnvironment environment, LongSupplier slowNanos) {
         this.stats = stats;
         this.environment = environment;
         commits =
@@ -53,14 +54,8 @@ public final class ApplyMeter {
                 new SlowWork(
                         "applying an entry of the log",
                         "requests wait for that: large transactions, or too little processor time",
-                        slowNanos,
+                        slowNanos.getAsLong(),
                         environment.nanoTime());
-    }
-
-    /** Any thread. */
-    public void setSlowNanos(long nanos) {
-        slowNanos = nanos;
-        slow.setExpectedNanos(nanos);
     }
 
     long nanoTime() {
@@ -85,7 +80,9 @@ public final class ApplyMeter {
     /** Called when the entry has been applied and published. */
     void finished(long startNanos) {
         long tookNanos = nanoTime() - startNanos;
-        if (tookNanos > slowNanos) {
+        long expectedNanos = slowNanos.getAsLong();
+        if (tookNanos > expectedNanos) {
+            slow.setExpectedNanos(expectedNanos);
             slowEntries.increment();
             slow.took(tookNanos).ifPresent(line -> line.to(LOG));
         }

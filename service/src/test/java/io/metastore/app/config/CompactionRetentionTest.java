@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.maintenance.AutoCompactionSettings.Mode;
+import io.metastore.settings.SettingException;
 import java.util.Locale;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

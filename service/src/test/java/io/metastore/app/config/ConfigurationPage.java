@@ -1,5 +1,8 @@
 package io.metastore.app.config;
 
+import io.metastore.settings.Setting;
+import io.metastore.settings.SettingsTable;
+import io.metastore.settings.Topic;
 import java.util.List;
 
 /** The page docs/configuration.md, written from the settings table. */

@@ -2,6 +2,9 @@ package io.metastore.app.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.settings.Setting;
+import io.metastore.settings.SettingsTable;
+import io.metastore.settings.ValueType;
 import io.metastore.text.GoDuration;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.metastore.app.sources;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.Damage;
-import io.metastore.app.config.SettingException;
+import io.metastore.settings.SettingException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.SavedAs;
 import io.metastore.app.config.NodeConfig;
-import io.metastore.app.config.SettingException;
+import io.metastore.settings.SettingException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

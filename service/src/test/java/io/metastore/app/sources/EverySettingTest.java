@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.app.config.NodeConfig;
-import io.metastore.app.config.Setting;
-import io.metastore.app.config.SettingException;
-import io.metastore.app.config.SettingStatus;
-import io.metastore.app.config.SettingsTable;
+import io.metastore.settings.Setting;
+import io.metastore.settings.SettingException;
+import io.metastore.settings.SettingStatus;
+import io.metastore.settings.SettingsTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.metastore.app.sources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.app.config.ExperimentalNames;
 import io.metastore.app.config.NodeConfig;
-import io.metastore.app.config.Setting;
-import io.metastore.app.config.SettingsTable;
-import io.metastore.app.config.ValueType;
+import io.metastore.settings.ExperimentalNames;
+import io.metastore.settings.Setting;
+import io.metastore.settings.SettingsTable;
+import io.metastore.settings.ValueType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.metastore.app.sources;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.metastore.app.config.SettingException;
+import io.metastore.settings.SettingException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

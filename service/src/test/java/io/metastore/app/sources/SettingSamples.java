@@ -1,7 +1,7 @@
 package io.metastore.app.sources;
 
-import io.metastore.app.config.Setting;
-import io.metastore.app.config.ValueType;
+import io.metastore.settings.Setting;
+import io.metastore.settings.ValueType;
 import java.util.Map;
 
 /** A value for each setting that is allowed and, where it can be, not the default. */

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.app.config.InitialMember;
 import io.metastore.app.config.NodeConfig;
-import io.metastore.app.config.SettingValues;
 import io.metastore.log.LogSettings;
 import io.metastore.log.Rotation;
 import io.metastore.node.auth.AuthSettings;
 import io.metastore.raft.ReadMode;
+import io.metastore.settings.SettingValues;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

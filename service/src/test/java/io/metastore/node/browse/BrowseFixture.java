@@ -91,7 +91,7 @@ final class BrowseFixture {
                         new LargeResponseWarning(new TestEnvironment(member.timer).environment())),
                 reads,
                 space.admission(),
-                limits);
+                () -> limits);
     }
 
     /** A client with a name, while authentication is off. */

@@ -119,6 +119,6 @@ final class KvServiceTest {
                         new LargeResponseWarning(new TestEnvironment(member.timer).environment())),
                 reads(),
                 space.admission(),
-                new KvLimits(1 << 20, 128));
+                () -> new KvLimits(1 << 20, 128));
     }
 }

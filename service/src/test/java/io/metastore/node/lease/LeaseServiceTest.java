@@ -25,7 +25,12 @@ final class LeaseServiceTest {
         var reads = member.reads(7_000);
         var leases =
                 new LeaseService(
-                        reader, new LeaseGrants(2, () -> 1), member.proposals, reads, null);
+                        reader,
+                        new LeaseGrants(2, () -> 1),
+                        member.proposals,
+                        reads,
+                        null,
+                        () -> 0);
         LeaseTimeToLiveRequest.Builder request = LeaseTimeToLiveRequest.newBuilder().setID(7);
 
         assertThat(leases.timeToLive(request.build(), caller)).isCompleted();

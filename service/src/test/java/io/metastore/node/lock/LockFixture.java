@@ -50,7 +50,7 @@ final class LockFixture {
     final ReplicaFixture member = new ReplicaFixture(1);
     private long freeBytes = ENOUGH_BYTES;
     private final DiskSpace disk = new DiskSpace(() -> freeBytes, 1 << 30, OptionalLong.empty());
-    final Waiters waiters = new Waiters(WAITERS_MAX);
+    final Waiters waiters = new Waiters(() -> WAITERS_MAX);
     final LockService locks;
     final ElectionService elections;
     private final Deque<Runnable> eventLoop = new ArrayDeque<>();
@@ -75,7 +75,8 @@ final class LockFixture {
                         new LeaseGrants(2, () -> 0x77),
                         member.proposals,
                         reads,
-                        space.admission());
+                        space.admission(),
+                        () -> 0);
         KvReader reader =
                 new KvReader(
                         member.store,
@@ -95,7 +96,7 @@ final class LockFixture {
                                         new TestEnvironment(member.timer).environment())),
                         reads,
                         space.admission(),
-                        new KvLimits(1 << 20, 128));
+                        () -> new KvLimits(1 << 20, 128));
         var environment =
                 new LockEnvironment(kv, leases, member.watches, waiters, member.timer.scheduler());
         locks = new LockService(environment);

@@ -27,7 +27,12 @@ final class LinearizableReadsTest {
     private final NodeStats stats = new NodeStats(timer::nanoTime);
     private final LinearizableReads reads =
             new LinearizableReads(
-                    consensus, leadership, timer.scheduler(), stats, TIMEOUT_MILLIS, WAITING_MAX);
+                    consensus,
+                    leadership,
+                    timer.scheduler(),
+                    stats,
+                    TIMEOUT_MILLIS,
+                    () -> WAITING_MAX);
     private final ManualEventLoop eventLoop = new ManualEventLoop();
 
     LinearizableReadsTest() {

@@ -1,12 +1,12 @@
 package io.metastore.cli.tool.snapshot;
 
 import io.metastore.app.config.InitialMember;
-import io.metastore.app.config.UrlList;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.datadir.NewMember;
 import io.metastore.datadir.ShellWord;
+import io.metastore.settings.UrlList;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-package io.metastore.app.config;
+package io.metastore.settings;
 
 /** The rows of the settings table about security, discovery and etcd's own inner workings. */
 final class StartingRows {

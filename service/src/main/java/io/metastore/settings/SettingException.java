@@ -1,4 +1,4 @@
-package io.metastore.app.config;
+package io.metastore.settings;
 
 /** A setting that cannot be; the message names it, where it came from and what would be right. */
 public final class SettingException extends RuntimeException {

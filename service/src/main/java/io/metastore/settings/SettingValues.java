@@ -1,4 +1,4 @@
-package io.metastore.app.config;
+package io.metastore.settings;
 
 import io.metastore.text.GoDuration;
 import java.time.Duration;
@@ -7,17 +7,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The values of the settings by name: the given ones, and the table's defaults for the others. */
 public final class SettingValues {
     private final Map<String, String> given;
+
+    /** Some are read for each request. */
+    private final Map<String, Long> numbers = new ConcurrentHashMap<>();
 
     /**
      * Creates the values.
      *
      * @param given canonical values by name; an empty one counts as not given
      */
-    SettingValues(Map<String, String> given) {
+    public SettingValues(Map<String, String> given) {
         this.given = given;
     }
 
@@ -35,7 +39,8 @@ public final class SettingValues {
     }
 
     public long whole(String name) {
-        return Long.parseLong(text(name));
+        Long known = numbers.get(name);
+        return known != null ? known : remember(name, Long.parseLong(text(name)));
     }
 
     /** A number whose row in the table allows only values that fit an {@code int}. */
@@ -44,11 +49,17 @@ public final class SettingValues {
     }
 
     public long millis(String name) {
-        return Duration.parse(text(name)).toMillis();
+        Long known = numbers.get(name);
+        return known != null ? known : remember(name, Duration.parse(text(name)).toMillis());
+    }
+
+    private long remember(String name, long number) {
+        numbers.put(name, number);
+        return number;
     }
 
     /** Like {@link #millis}, for a setting that has a lower bound. */
-    long millis(String name, long min) {
+    public long millis(String name, long min) {
         long millis = millis(name);
         if (millis < min) {
             throw new SettingException("%s: must be at least %d ms".formatted(name, min));

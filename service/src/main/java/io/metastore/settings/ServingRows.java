@@ -1,4 +1,4 @@
-package io.metastore.app.config;
+package io.metastore.settings;
 
 /** The rows of the settings table that say how a member serves: name, type, default, status. */
 final class ServingRows {

@@ -1,4 +1,4 @@
-package io.metastore.app.config;
+package io.metastore.settings;
 
 import io.metastore.address.UrlHosts;
 import java.net.URI;
@@ -29,7 +29,7 @@ public final class UrlList {
         return url.getScheme().equals("https") || url.getScheme().equals("unixs");
     }
 
-    static String join(List<URI> urls) {
+    public static String join(List<URI> urls) {
         return urls.stream().map(URI::toString).collect(Collectors.joining(","));
     }
 

@@ -1,4 +1,4 @@
-package io.metastore.app.config;
+package io.metastore.settings;
 
 /** The groups that help and documentation show the settings in. */
 public enum Topic {

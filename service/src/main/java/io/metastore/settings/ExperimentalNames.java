@@ -1,4 +1,4 @@
-package io.metastore.app.config;
+package io.metastore.settings;
 
 import java.util.List;
 import java.util.Map;

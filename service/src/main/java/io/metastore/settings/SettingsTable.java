@@ -1,4 +1,4 @@
-package io.metastore.app.config;
+package io.metastore.settings;
 
 import java.util.Collection;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package io.metastore.app.config;
+package io.metastore.settings;
 
 /** What giving a setting does. */
 public enum SettingStatus {
