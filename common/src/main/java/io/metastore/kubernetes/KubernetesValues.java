@@ -3,10 +3,8 @@ package io.metastore.kubernetes;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
-import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.metastore.kubernetes.KubernetesValue.Form;
 import java.io.IOException;
@@ -19,6 +17,9 @@ public final class KubernetesValues {
 
     private static final ByteString ENVELOPE = ByteString.copyFromUtf8("k8s\0");
     private static final ByteString ENCRYPTED = ByteString.copyFromUtf8("k8s:enc:");
+
+    /** Neighbouring keys have the same kind. */
+    private static volatile @Nullable Kind lastKind;
 
     private KubernetesValues() {}
 
@@ -79,20 +80,30 @@ public final class KubernetesValues {
      */
     private record Envelope(ObjectNode head, @Nullable Descriptor type, ByteString raw) {}
 
-    private static Envelope open(ByteString value) throws IOException {
-        CodedInputStream in = value.substring(ENVELOPE.size()).newCodedInput();
-        in.enableAliasing(true);
-        Message unknown = DynamicMessage.parseFrom(Schema.envelope(), in);
-        Message type = (Message) field(unknown, "typeMeta");
-        String apiVersion = (String) field(type, "apiVersion");
-        String kind = (String) field(type, "kind");
-        ObjectNode head = JsonNodeFactory.instance.objectNode();
-        head.put("kind", kind).put("apiVersion", apiVersion);
-        return new Envelope(
-                head, Schema.find(apiVersion, kind), (ByteString) field(unknown, "raw"));
+    /** The version and name of a kind, and the bytes that an envelope has for them. */
+    private record Kind(
+            ByteString stored, String apiVersion, String name, @Nullable Descriptor type) {
+        static Kind of(ByteString stored) throws IOException {
+            ByteString[] parts = MessagePart.firstTwoFields(stored);
+            String apiVersion = parts[0].toStringUtf8();
+            String name = parts[1].toStringUtf8();
+            return new Kind(
+                    ByteString.copyFrom(stored.toByteArray()),
+                    apiVersion,
+                    name,
+                    Schema.find(apiVersion, name));
+        }
     }
 
-    private static Object field(Message message, String name) {
-        return message.getField(message.getDescriptorForType().findFieldByName(name));
+    private static Envelope open(ByteString value) throws IOException {
+        ByteString[] parts = MessagePart.firstTwoFields(value.substring(ENVELOPE.size()));
+        Kind kind = lastKind;
+        if (kind == null || !kind.stored().equals(parts[0])) {
+            kind = Kind.of(parts[0]);
+            lastKind = kind;
+        }
+        ObjectNode head = JsonNodeFactory.instance.objectNode();
+        head.put("kind", kind.name()).put("apiVersion", kind.apiVersion());
+        return new Envelope(head, kind.type(), parts[1]);
     }
 }

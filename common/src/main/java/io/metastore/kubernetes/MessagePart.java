@@ -35,15 +35,35 @@ final class MessagePart {
                 } else {
                     part.setField(field, inner);
                 }
+            } else if (field != null && below != null && !below.isWhole() && isEntry(field, tag)) {
+                if (below.child(firstTwoFields(in.readBytes())[0].toStringUtf8()) != null) {
+                    merge(part, message.substring(start, in.getTotalBytesRead()));
+                }
+            } else if (field != null && below != null && isText(field, tag)) {
+                part.setField(field, in.readString());
             } else if (!in.skipField(tag)) {
                 throw new InvalidProtocolBufferException("a group ends that has not begun");
             } else if (below != null || field == null) {
-                part.mergeFrom(
-                        message.substring(start, in.getTotalBytesRead()),
-                        ExtensionRegistryLite.getEmptyRegistry());
+                merge(part, message.substring(start, in.getTotalBytesRead()));
             }
         }
         return part.buildPartial();
+    }
+
+    private static void merge(DynamicMessage.Builder part, ByteString field) throws IOException {
+        part.mergeFrom(field, ExtensionRegistryLite.getEmptyRegistry());
+    }
+
+    private static boolean isEntry(FieldDescriptor field, int tag) {
+        return field.isMapField() && isDelimited(tag);
+    }
+
+    private static boolean isDelimited(int tag) {
+        return WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    }
+
+    private static boolean isText(FieldDescriptor field, int tag) {
+        return field.getJavaType() == JavaType.STRING && !field.isRepeated() && isDelimited(tag);
     }
 
     private static @Nullable FieldTree wantedOf(FieldDescriptor field, FieldTree wanted) {
@@ -55,8 +75,25 @@ final class MessagePart {
     /** Whether the names of the field's own fields are those of its JSON. */
     private static boolean hasParts(FieldDescriptor field, int tag) {
         return field.getJavaType() == JavaType.MESSAGE
-                && WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED
+                && isDelimited(tag)
                 && !field.isMapField()
                 && !SpecialTypes.isOne(field.getMessageType());
+    }
+
+    /** The bytes of the fields 1 and 2 of a message; empty for one that is missing. */
+    static ByteString[] firstTwoFields(ByteString message) throws IOException {
+        ByteString[] fields = {ByteString.EMPTY, ByteString.EMPTY};
+        CodedInputStream in = message.newCodedInput();
+        in.enableAliasing(true);
+        while (!in.isAtEnd()) {
+            int tag = in.readTag();
+            int number = WireFormat.getTagFieldNumber(tag);
+            if (number <= 2 && isDelimited(tag)) {
+                fields[number - 1] = in.readBytes();
+            } else if (!in.skipField(tag)) {
+                throw new InvalidProtocolBufferException("a group ends that has not begun");
+            }
+        }
+        return fields;
     }
 }

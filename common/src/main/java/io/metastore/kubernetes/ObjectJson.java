@@ -49,8 +49,8 @@ final class ObjectJson {
                 json.set(field.getJsonName(), field(field, entry.getValue()));
             }
         }
-        for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-            if (Schema.rule(field) == Rule.NULL && !json.has(field.getJsonName())) {
+        for (FieldDescriptor field : Schema.nullable(message.getDescriptorForType())) {
+            if (!json.has(field.getJsonName())) {
                 json.putNull(field.getJsonName());
             }
         }
@@ -58,7 +58,7 @@ final class ObjectJson {
     }
 
     private static boolean hasUnknownFields(Message message) {
-        return message.getUnknownFields().getSerializedSize() > 0;
+        return !message.getUnknownFields().isEmpty();
     }
 
     private static boolean isZero(Object value) {

@@ -60,6 +60,9 @@ final class Schema {
 
     private final FileDescriptor file;
 
+    /** In the order of the messages. */
+    private final List<List<FieldDescriptor>> nullable;
+
     private Schema() {
         var messages = FileDescriptorProto.newBuilder().setName(RESOURCE);
         try (InputStream resource = Schema.class.getResourceAsStream(RESOURCE)) {
@@ -76,11 +79,21 @@ final class Schema {
         } catch (DescriptorValidationException e) {
             throw new IllegalStateException(RESOURCE + " is damaged", e);
         }
-    }
-
-    /** The message around each object. */
-    static Descriptor envelope() {
-        return ALL.file.findMessageTypeByName("pkg_runtime_Unknown");
+        nullable =
+                file.getMessageTypes().stream()
+                        .map(
+                                type ->
+                                        type.getFields().stream()
+                                                .filter(
+                                                        field ->
+                                                                shapes.get(type.getIndex())
+                                                                                .rules()
+                                                                                .get(
+                                                                                        field
+                                                                                                .getIndex())
+                                                                        == Rule.NULL)
+                                                .toList())
+                        .toList();
     }
 
     /** The message of an object, or null if its kind is not built in or newer than the schema. */
@@ -103,6 +116,11 @@ final class Schema {
 
     static Rule rule(FieldDescriptor field) {
         return ALL.shapes.get(field.getContainingType().getIndex()).rules().get(field.getIndex());
+    }
+
+    /** The fields with the rule {@link Rule#NULL}. */
+    static List<FieldDescriptor> nullable(Descriptor type) {
+        return ALL.nullable.get(type.getIndex());
     }
 
     private static String packageOf(String group) {

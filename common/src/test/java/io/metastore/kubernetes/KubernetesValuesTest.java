@@ -20,10 +20,11 @@ final class KubernetesValuesTest {
     /** A value as the API server writes it: the object, and the envelope around it. */
     private static ByteString stored(String apiVersion, String kind, ByteString raw)
             throws TextFormat.ParseException {
-        DynamicMessage.Builder envelope = DynamicMessage.newBuilder(Schema.envelope());
+        DynamicMessage.Builder envelope =
+                DynamicMessage.newBuilder(Schema.find("pkg/runtime", "Unknown"));
         TextFormat.merge(
                 "typeMeta { apiVersion: '" + apiVersion + "' kind: '" + kind + "' }", envelope);
-        envelope.setField(Schema.envelope().findFieldByName("raw"), raw);
+        envelope.setField(Schema.find("pkg/runtime", "Unknown").findFieldByName("raw"), raw);
         return ByteString.copyFromUtf8("k8s\0").concat(envelope.build().toByteString());
     }
 
@@ -190,8 +191,12 @@ final class KubernetesValuesTest {
     void an_unknown_kind_is_shown_with_field_numbers() throws Exception {
         ByteString lease =
                 object("coordination.k8s.io/v1", "Lease", "metadata { name: 'a' }").substring(4);
-        DynamicMessage envelope = DynamicMessage.parseFrom(Schema.envelope(), lease);
-        ByteString raw = (ByteString) envelope.getField(Schema.envelope().findFieldByName("raw"));
+        DynamicMessage envelope =
+                DynamicMessage.parseFrom(Schema.find("pkg/runtime", "Unknown"), lease);
+        ByteString raw =
+                (ByteString)
+                        envelope.getField(
+                                Schema.find("pkg/runtime", "Unknown").findFieldByName("raw"));
 
         KubernetesValue decoded = KubernetesValues.decode(stored("new.k8s.io/v9", "Thing", raw));
 

@@ -43,7 +43,6 @@ final class Internals {
         }
     }
 
-
     Object callStatic(String name, Object... arguments) {
         // A static method ignores its receiver.
         return call(type, name, arguments);

@@ -146,7 +146,7 @@ final class NodeThreads implements NodeExecutors {
     }
 
     private static ScheduledExecutorService scheduled(String name) {
-        return Executors.newSingleThreadScheduledExecutor(Threads.numbered(name));
+        return new TickingThread(Threads.numbered(name));
     }
 
     private static ExecutorService single(String name) {

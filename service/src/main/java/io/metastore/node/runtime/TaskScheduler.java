@@ -36,7 +36,9 @@ public final class TaskScheduler implements Executor {
         thread.schedule(task, millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Runs a task again and again, with this pause before the first run and between two runs. */
+    /**
+     * Runs a task again and again, with about this pause before the first run and between two runs.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // nobody cancels it; a failure stops the member
     public void every(long millis, Runnable task) {
         thread.scheduleWithFixedDelay(() -> runOrFail(task), millis, millis, TimeUnit.MILLISECONDS);

@@ -134,10 +134,11 @@ public final class SettingsCommands {
         for (String endpoint : members.endpoints()) {
             try (Client member = call.connectTo(endpoint)) {
                 reports.add(request.apply(endpoint, member.stub(SettingsGrpc::newBlockingStub)));
-            } catch (StatusRuntimeException | CommandFailure | ToolFailure e) {
-                String reason = reason(e);
-                String line = reason.startsWith(endpoint) ? reason : endpoint + ": " + reason;
-                call.terminal().note(ControlCharacters.escaped(line));
+            } catch (StatusRuntimeException | CommandFailure e) {
+                call.terminal().note(ControlCharacters.escaped(endpoint + ": " + reason(e)));
+            } catch (ToolFailure e) {
+                // It names the page or the file.
+                call.terminal().note(ControlCharacters.escaped(reason(e)));
             }
         }
         call.print(new SettingsAnswer(reports));
