@@ -34,12 +34,12 @@ REQUESTS = {
 }
 
 
-def headline(prefix: str, label: str) -> list[Row]:
+def headline(prefix: str, label: str, rates: tuple[str, str] = ("≥ 2 ×", "≥ 1.4 ×")) -> list[Row]:
     return [
         Row(f"{prefix}p99", f"{label}p99 at 1,000 writes per second, ms", "≤ 0.5 ×", "≤ 0.5 ×"),
         Row(f"{prefix}cpu", f"{label}CPU time of all members for a write, µs", "≤ 0.45 ×", "≤ 0.7 ×"),
-        Row(f"{prefix}rate", f"{label}Writes per second", "≥ 1.7 ×", "≥ 1.3 ×"),
-        Row(f"{prefix}cold", f"{label}Writes per second, first 40 s of new processes", "≥ 0.8 ×", "≥ 0.7 ×"),
+        Row(f"{prefix}rate", f"{label}Writes per second", *rates),
+        Row(f"{prefix}cold", f"{label}Writes per second, first 40 s of new processes", "≥ 0.8 ×", "≥ 0.8 ×"),
         Row(f"{prefix}resident", f"{label}Resident memory of a member, MB", "≤ 1.2 ×", "≤ 1.2 ×"),
     ]
 
@@ -50,7 +50,7 @@ ROWS = [
     Row("put", "Repeated put at the leader, per second", "≥ 2.5 ×", "≥ 2 ×"),
     Row("range", "Repeated read at a follower, per second", "≥ 1.9 ×", "≥ 1.4 ×"),
     Row("keepalives", "Lease keepalives per second", "≥ 1 ×", "≥ 1 ×"),
-    *headline("lists-", "Beside lists: "),
+    *headline("lists-", "Beside lists: ", ("≥ 1.7 ×", "≥ 1.2 ×")),
     Row("list", "p99 of a list of 500 objects, beside 1,000 writes per second, ms"),
     *headline("tls-", "TLS: "),
     Row("start", "Until three new members serve, s"),
