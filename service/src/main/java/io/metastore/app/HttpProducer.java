@@ -128,18 +128,13 @@ final class HttpProducer {
     }
 
     static SlowWork slowRequests(String what, CurrentConfig config) {
-        var slow =
-                new SlowWork(
-                        what,
-                        "the disk, the network to the other members or the processor is busy",
-                        0,
-                        System::nanoTime);
-        config.follow(
-                now ->
-                        slow.setExpectedNanos(
-                                TimeUnit.MILLISECONDS.toNanos(
-                                        now.values().millis("warning-unary-request-duration"))));
-        return slow;
+        return new SlowWork(
+                what,
+                "the disk, the network to the other members or the processor is busy",
+                () ->
+                        TimeUnit.MILLISECONDS.toNanos(
+                                config.values().millis("warning-unary-request-duration")),
+                System::nanoTime);
     }
 
     @Produces

@@ -20,7 +20,7 @@ public final class SlowWork {
 
     private final String what;
     private final String meaning;
-    private volatile long expectedNanos;
+    private final LongSupplier expectedNanos;
     private final LongSupplier nanoTime;
     private volatile @Nullable Long beganMillis;
     private final Occasional lines;
@@ -31,7 +31,8 @@ public final class SlowWork {
      * @param what the operation, as the start of a sentence: {@code applying an entry}
      * @param meaning the explanation for the operator
      */
-    public SlowWork(String what, String meaning, long expectedNanos, LongSupplier nanoTime) {
+    public SlowWork(
+            String what, String meaning, LongSupplier expectedNanos, LongSupplier nanoTime) {
         this.what = what;
         this.meaning = meaning;
         this.expectedNanos = expectedNanos;
@@ -39,16 +40,15 @@ public final class SlowWork {
         lines = new Occasional(Duration.ofMillis(PAUSE_MILLIS), nanoTime);
     }
 
-    public void setExpectedNanos(long nanos) {
-        expectedNanos = nanos;
-    }
-
-    /** Records the duration of one operation. Returns the line to log, if there is one. */
+    /**
+     * Records the duration of each operation, slow or not. Returns the line to log, if there is
+     * one.
+     */
     public Optional<LogLine> took(long nanos) {
         if (beganMillis == null) {
             beganMillis = millis(nanoTime.getAsLong());
         }
-        return nanos <= expectedNanos ? Optional.empty() : tookTooLong(nanos);
+        return nanos <= expectedNanos.getAsLong() ? Optional.empty() : tookTooLong(nanos);
     }
 
     private synchronized Optional<LogLine> tookTooLong(long nanos) {
@@ -68,7 +68,7 @@ public final class SlowWork {
                 LogLine.warn("%s took %d ms%s; %s".formatted(what, longest, often, meaning))
                         .fact("took-ms", longest)
                         .fact("times", times)
-                        .detail("expected-ms", millis(expectedNanos));
+                        .detail("expected-ms", millis(expectedNanos.getAsLong()));
 
         times = 0;
         longestNanos = 0;

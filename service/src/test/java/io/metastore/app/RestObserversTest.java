@@ -50,7 +50,10 @@ final class RestObserversTest {
         AtomicLong nanos = new AtomicLong();
         var slow =
                 new SlowWork(
-                        "answering", "busy", 0, () -> nanos.addAndGet(TimeUnit.MINUTES.toNanos(1)));
+                        "answering",
+                        "busy",
+                        () -> 0,
+                        () -> nanos.addAndGet(TimeUnit.MINUTES.toNanos(1)));
         var observers = List.of(new HttpMetrics(scrape.registry()), new RestLog(slow));
         Logger log = Logger.getLogger(RestLog.class.getName());
         log.addHandler(handler);

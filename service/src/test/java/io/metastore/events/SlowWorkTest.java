@@ -13,7 +13,7 @@ final class SlowWorkTest {
 
     private long nanos;
     private final SlowWork work =
-            new SlowWork("writing", "the disk is slow", 100 * MILLI, () -> nanos);
+            new SlowWork("writing", "the disk is slow", () -> 100 * MILLI, () -> nanos);
 
     private List<String> told(int times, long tookMillis) {
         List<LogLine> lines = new ArrayList<>();

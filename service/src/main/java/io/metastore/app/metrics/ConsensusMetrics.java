@@ -21,7 +21,7 @@ public final class ConsensusMetrics implements ConsensusObserver {
             new SlowWork(
                     "writing the log to the disk",
                     "requests wait for that: the disk is slow or busy",
-                    SLOW_DISK_NANOS,
+                    () -> SLOW_DISK_NANOS,
                     System::nanoTime);
 
     private static final class Traffic {

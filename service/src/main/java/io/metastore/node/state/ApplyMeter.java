@@ -54,7 +54,7 @@ public final class ApplyMeter {
                 new SlowWork(
                         "applying an entry of the log",
                         "requests wait for that: large transactions, or too little processor time",
-                        slowNanos.getAsLong(),
+                        slowNanos,
                         environment.nanoTime());
     }
 
@@ -80,11 +80,9 @@ public final class ApplyMeter {
     /** Called when the entry has been applied and published. */
     void finished(long startNanos) {
         long tookNanos = nanoTime() - startNanos;
-        long expectedNanos = slowNanos.getAsLong();
-        if (tookNanos > expectedNanos) {
-            slow.setExpectedNanos(expectedNanos);
+        if (tookNanos > slowNanos.getAsLong()) {
             slowEntries.increment();
-            slow.took(tookNanos).ifPresent(line -> line.to(LOG));
         }
+        slow.took(tookNanos).ifPresent(line -> line.to(LOG));
     }
 }

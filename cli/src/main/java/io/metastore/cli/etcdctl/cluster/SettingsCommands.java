@@ -11,6 +11,7 @@ import io.metastore.api.admin.SettingsGrpc.SettingsBlockingStub;
 import io.metastore.cli.command.Client;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
+import io.metastore.cli.command.Remedy;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
@@ -131,15 +132,20 @@ public final class SettingsCommands {
         call.output().requireOneOf("simple", "json");
         Members members = Members.chosen(call);
         List<SettingsAnswer.Report> reports = new ArrayList<>();
+        RuntimeException last = null;
         for (String endpoint : members.endpoints()) {
             try (Client member = call.connectTo(endpoint)) {
                 reports.add(request.apply(endpoint, member.stub(SettingsGrpc::newBlockingStub)));
             } catch (StatusRuntimeException | CommandFailure e) {
                 call.terminal().note(ControlCharacters.escaped(endpoint + ": " + reason(e)));
+                last = e;
             } catch (ToolFailure e) {
                 // It names the page or the file.
                 call.terminal().note(ControlCharacters.escaped(reason(e)));
             }
+        }
+        if (last != null && reports.isEmpty()) {
+            Remedy.of(last, call.arguments()).ifPresent(call.terminal()::note);
         }
         call.print(new SettingsAnswer(reports));
         return members.exitCode(
