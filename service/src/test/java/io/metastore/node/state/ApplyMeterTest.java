@@ -28,7 +28,7 @@ final class ApplyMeterTest {
     @Test
     void the_first_slow_entry_of_a_member_that_has_run_for_a_while_is_logged() {
         Queue<String> lines = new ConcurrentLinkedQueue<>();
-        log.setFilter(line -> !lines.add(line.getMessage()));
+        log.setFilter(line -> !lines.add(line.getMessage().formatted(line.getParameters())));
         try {
             apply(1);
             timer.passMillis(60_000);
