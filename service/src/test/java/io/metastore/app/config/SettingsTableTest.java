@@ -134,11 +134,13 @@ class SettingsTableTest {
         }
     }
 
-    /** The calls such as {@code values().flag("name")} in {@code app}: method and name. */
+    /** The calls such as {@code values().flag("name")}: method and name. */
     private static List<MatchResult> readsByName() throws IOException {
-        Pattern call = Pattern.compile("values(?:\\(\\))?\\s*\\.(\\w+)\\(\"([\\w-]+)\"[,)]");
+        Pattern call =
+                Pattern.compile(
+                        "(?:values(?:\\(\\))?|settings(?=\\.count))\\s*\\.(\\w+)\\(\"([\\w-]+)\"[,)]");
         List<MatchResult> calls = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/metastore/app"))) {
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 call.matcher(Files.readString(file)).results().forEach(calls::add);
             }
