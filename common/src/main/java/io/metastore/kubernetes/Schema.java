@@ -79,21 +79,14 @@ final class Schema {
         } catch (DescriptorValidationException e) {
             throw new IllegalStateException(RESOURCE + " is damaged", e);
         }
-        nullable =
-                file.getMessageTypes().stream()
-                        .map(
-                                type ->
-                                        type.getFields().stream()
-                                                .filter(
-                                                        field ->
-                                                                shapes.get(type.getIndex())
-                                                                                .rules()
-                                                                                .get(
-                                                                                        field
-                                                                                                .getIndex())
-                                                                        == Rule.NULL)
-                                                .toList())
-                        .toList();
+        nullable = file.getMessageTypes().stream().map(this::findNullable).toList();
+    }
+
+    private List<FieldDescriptor> findNullable(Descriptor type) {
+        List<Rule> rules = shapes.get(type.getIndex()).rules();
+        return type.getFields().stream()
+                .filter(field -> rules.get(field.getIndex()) == Rule.NULL)
+                .toList();
     }
 
     /** The message of an object, or null if its kind is not built in or newer than the schema. */

@@ -1,6 +1,6 @@
 package io.metastore.node;
 
-/** Passes what is derived from reloadable settings to the parts of a running node. Any thread. */
+/** Passes reloaded settings to the parts that do not read them by name. Any thread. */
 public final class SettingsChange {
     private SettingsChange() {}
 

@@ -55,6 +55,7 @@ final class LimitsPageTest {
         String other = time ? "PT7S" : "7";
 
         if (settings(Map.of(name, other)).equals(settings(Map.of()))) {
+            assertThat(node(Map.of(name, other)).values().text(name)).isEqualTo(other);
             assertThat(NODE).as("it is read by its name").contains("(\"" + name + "\")");
         }
     }
@@ -62,9 +63,7 @@ final class LimitsPageTest {
     /** All that the parts of a member receive, without the list of changed settings. */
     private static List<Object> settings(Map<String, String> given) {
         NodeConfig config = NodeConfigMapping.from(given);
-        NodeSettings node =
-                NodeSettingsMapping.from(
-                        new CurrentConfig(config), NodeSettingsMapping.identity(config), false);
+        NodeSettings node = node(given);
         return List.of(
                 QuarkusProperties.of(config),
                 config.connections(),
@@ -74,6 +73,12 @@ final class LimitsPageTest {
                 node.watches(),
                 node.space(),
                 node.auth());
+    }
+
+    private static NodeSettings node(Map<String, String> given) {
+        NodeConfig config = NodeConfigMapping.from(given);
+        return NodeSettingsMapping.from(
+                new CurrentConfig(config), NodeSettingsMapping.identity(config), false);
     }
 
     private static String sources(Path directory) {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.grpc.SoloServer;
 import io.metastore.node.SoloMember;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import org.junit.jupiter.api.Test;
 
 /** The commands for settings with a real member, which has no file. */
@@ -47,6 +50,20 @@ final class SettingsCommandsTest {
             assertThat(script.out()).endsWith(": info\n");
             assertThat(script.run("settings", "reload", "--user=root:secret")).isOne();
             assertThat(script.err()).contains("started without --config-file");
+        }
+    }
+
+    @Test
+    void a_member_that_cannot_be_reached_is_named_with_the_cause() throws Exception {
+        try (var closed = new Socket()) {
+            closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            String endpoint = "127.0.0.1:" + closed.getLocalPort();
+            EtcdctlRun script = new EtcdctlRun(endpoint).asMetastore();
+
+            assertThat(script.run("settings", "reload", "--command-timeout=200ms")).isOne();
+            assertThat(script.err()).contains(endpoint, "Connection refused");
+            assertThat(script.run("settings", "show")).isOne();
+            assertThat(script.err()).containsOnlyOnce(endpoint).contains("Connection refused");
         }
     }
 }
