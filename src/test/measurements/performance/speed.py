@@ -15,7 +15,8 @@ PARTS = {
     "cold": "the first 40 s of load",
     "warm": "rate, CPU time and memory after the warm-up, three times in a round",
     "p99": "1,000 writes per second, three times in a round",
-    "lists": "warm and p99 beside ten lists of 500 objects per second",
+    "lists": "warm beside ten lists of 500 objects per second, three times in a round",
+    "paced-lists": "p99 beside the same lists",
     "single": "one writer",
     "keepalives": "100 leases, each renewed on its own stream",
     "repeated": "one small put or read, repeated by a client that needs little CPU time",
@@ -67,7 +68,7 @@ Step = tuple[str, Callable[[Cluster], None]]
 
 def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[str]) -> None:
     if plain := parts - {"tls"}:
-        others = {"lists": [lists, paced_lists], "single": [single], "keepalives": [keepalives],
+        others = {"lists": [lists] * setup.timing.repeats, "paced-lists": [paced_lists], "single": [single], "keepalives": [keepalives],
                   "repeated": [repeated], "requests": [requests]}
         steps = [(name, step) for name, some in others.items() if name in plain for step in some]
         in_turn(setup, report, products, [("start", partial(start, parts=plain)), *writes(setup, "", plain), *steps])
