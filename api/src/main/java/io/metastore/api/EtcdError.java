@@ -116,6 +116,36 @@ public enum EtcdError {
             "metastore: this feature needs a higher level of the cluster; when all members run"
                     + " this version, run \"metastore upgrade finish\""),
 
+    /**
+     * MetaStore's own, like those that follow. A client that connects again may find a successor.
+     */
+    TENANT_GONE(Code.UNAVAILABLE, "metastore: the tenant has been removed, restored or changed"),
+    TENANT_UNREACHED(
+            Code.PERMISSION_DENIED,
+            "metastore: this host name and this client certificate lead to no tenant"),
+    TENANT_LOCKED(
+            Code.PERMISSION_DENIED,
+            "metastore: this tenant has no authority, so it needs authentication; its administrator can enable that, or run \"metastore tenant set --open\""),
+    NOT_FOR_TENANTS(
+            Code.PERMISSION_DENIED, "metastore: only the administrator of the cluster may do this"),
+    TENANT_WRITES(
+            Code.RESOURCE_EXHAUSTED,
+            "metastore: the tenant exceeds its limit writes-per-second or write-bytes-per-second"),
+    TENANT_READS(
+            Code.RESOURCE_EXHAUSTED,
+            "metastore: the tenant exceeds its limit reads-per-second or read-bytes-per-second"),
+    TENANT_KEYS_PER_WRITE(
+            Code.INVALID_ARGUMENT,
+            "metastore: the ranges of this write cover more keys than the tenant's limit keys-per-write; use smaller ranges"),
+    TENANT_CONNECTIONS(
+            Code.RESOURCE_EXHAUSTED, "metastore: the tenant exceeds its limit connections"),
+    TENANT_USERS(
+            Code.RESOURCE_EXHAUSTED,
+            "metastore: a tenant has at most 10000 users and roles, of at most 256 KiB each, and password hashes with a cost of at most 12"),
+    TENANT_SHARE(
+            Code.RESOURCE_EXHAUSTED,
+            "metastore: the tenant has its whole share of this member's calls, queues or memory"),
+
     CANCELED(Code.CANCELLED, "etcdserver: request canceled"),
     DEADLINE_EXCEEDED(Code.DEADLINE_EXCEEDED, "etcdserver: context deadline exceeded"),
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -186,6 +187,11 @@ public final class JsonInput {
             objects.add(new JsonInput(place + name + "[" + objects.size() + "].", item));
         }
         return objects;
+    }
+
+    /** The object in a field that it {@link #has}. */
+    public JsonInput object(String name) {
+        return new JsonInput(place + name + ".", Objects.requireNonNull(field(name)));
     }
 
     /** The texts in a list; empty if the field is missing. */

@@ -57,7 +57,7 @@ final class Authorities {
         }
     }
 
-    private static boolean mayIssue(X509Certificate certificate) {
+    static boolean mayIssue(X509Certificate certificate) {
         boolean[] usage = certificate.getKeyUsage();
         return certificate.getVersion() < VERSION_WITH_EXTENSIONS
                 || (certificate.getBasicConstraints() >= 0
@@ -97,6 +97,36 @@ final class Authorities {
                     "PKIX path building failed: " + noPath.getMessage(), noPath);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java platform has PKIX", e);
+        }
+    }
+
+    boolean accept(List<X509Certificate> chain) {
+        try {
+            verify(chain);
+            return true;
+        } catch (CertificateException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Whether one of these has the key of another authority, has issued it, or was issued by it.
+     */
+    boolean areRelatedTo(X509Certificate other) {
+        return trusted.stream()
+                .anyMatch(
+                        own ->
+                                own.getPublicKey().equals(other.getPublicKey())
+                                        || hasSigned(own, other)
+                                        || hasSigned(other, own));
+    }
+
+    private static boolean hasSigned(X509Certificate issuer, X509Certificate issued) {
+        try {
+            issued.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
         }
     }
 

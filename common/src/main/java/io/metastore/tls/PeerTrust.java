@@ -6,6 +6,7 @@ import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
@@ -20,6 +21,7 @@ public final class PeerTrust extends X509ExtendedTrustManager {
     private final List<X509CRL> revocations;
     private final AllowedNames names;
     private final boolean anyServer;
+    private Supplier<AuthorityIndex> ofTenants = () -> AuthorityIndex.EMPTY;
 
     private PeerTrust(Authorities authorities, List<X509CRL> revocations, TrustSettings settings) {
         this.authorities = authorities;
@@ -41,8 +43,34 @@ public final class PeerTrust extends X509ExtendedTrustManager {
         return new PeerTrust(authorities, revocations, settings);
     }
 
-    private void check(X509Certificate[] chain, Purpose purpose) throws CertificateException {
-        authorities.verify(List.of(chain));
+    /**
+     * Accepts the clients of further authorities too, whatever their names. To be called before any
+     * handshake.
+     */
+    public PeerTrust alsoTrusting(Supplier<AuthorityIndex> further) {
+        ofTenants = further;
+        return this;
+    }
+
+    /** Whether a client would be accepted without the further authorities. */
+    public boolean isOwnClient(List<X509Certificate> chain) {
+        try {
+            check(chain.toArray(X509Certificate[]::new), Purpose.CLIENT);
+            return true;
+        } catch (CertificateException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Whether the certificates of an authority could pass for those of the own ones, or the other
+     * way round.
+     */
+    public boolean isRelatedTo(X509Certificate authority) {
+        return authorities.areRelatedTo(authority);
+    }
+
+    private void checkUse(X509Certificate[] chain, Purpose purpose) throws CertificateException {
         purpose.require(chain[0]);
         for (X509Certificate certificate : chain) {
             if (revocations.stream().anyMatch(list -> list.isRevoked(certificate))) {
@@ -50,6 +78,11 @@ public final class PeerTrust extends X509ExtendedTrustManager {
                         "certificate serial %x revoked".formatted(certificate.getSerialNumber()));
             }
         }
+    }
+
+    private void check(X509Certificate[] chain, Purpose purpose) throws CertificateException {
+        authorities.verify(List.of(chain));
+        checkUse(chain, purpose);
         if (!names.allow(chain[0])) {
             throw new CertificateException(
                     "the certificate of %s %s"
@@ -64,7 +97,11 @@ public final class PeerTrust extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
             throws CertificateException {
-        check(chain, Purpose.CLIENT);
+        if (ofTenants.get().issuersOf(List.of(chain)).isEmpty()) {
+            check(chain, Purpose.CLIENT);
+        } else {
+            checkUse(chain, Purpose.CLIENT);
+        }
     }
 
     @Override
@@ -109,6 +146,9 @@ public final class PeerTrust extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return authorities.certificates().toArray(X509Certificate[]::new);
+        // A list with those of tenants would show them to everybody, and outgrow the handshake.
+        return ofTenants.get().isEmpty()
+                ? authorities.certificates().toArray(X509Certificate[]::new)
+                : new X509Certificate[0];
     }
 }

@@ -11,6 +11,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -33,6 +34,8 @@ import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 public record PemFile(Path path, List<Object> objects) {
     /** The first byte of a revocation list in DER format. */
     private static final byte DER_SEQUENCE = 0x30;
+
+    private static final int LINE_CHARS = 64;
 
     public PemFile {
         objects = List.copyOf(objects);
@@ -78,6 +81,18 @@ public record PemFile(Path path, List<Object> objects) {
             throw new UnusableCertificateException(path + " contains no certificate");
         }
         return certificates;
+    }
+
+    /** A certificate in PEM format. */
+    public static String text(X509Certificate certificate) {
+        try {
+            String lines =
+                    Base64.getMimeEncoder(LINE_CHARS, new byte[] {'\n'})
+                            .encodeToString(certificate.getEncoded());
+            return "-----BEGIN CERTIFICATE-----\n" + lines + "\n-----END CERTIFICATE-----\n";
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("a certificate that was read cannot be written", e);
+        }
     }
 
     /** The first private key: in PKCS#8, PKCS#1 or SEC 1. */

@@ -1,20 +1,29 @@
 package io.metastore.app;
 
 import io.metastore.app.config.NodeConfig;
+import io.metastore.app.tenants.TenantEdge;
+import io.metastore.app.tenants.TenantMetrics;
+import io.metastore.app.tenants.TenantRouter;
 import io.metastore.connection.ClientConnections;
 import io.metastore.connection.ClientPipeline;
 import io.metastore.console.ConsoleRoutes;
 import io.metastore.console.ConsoleSettings.Mode;
 import io.metastore.console.ReadOnlyPages;
-import io.metastore.grpc.transport.GrpcRoute;
+import io.metastore.grpc.GrpcMethods;
 import io.metastore.http.HttpRoutes;
 import io.metastore.http.MetricsHandler;
 import io.metastore.http.TransferEncodingHandler;
+import io.metastore.node.Node;
 import io.metastore.rest.RestRoutes;
 import io.micrometer.prometheus.PrometheusMeterRegistry;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
 
 /** All routes of the client port, in the order in which a request meets them. */
 @SuppressWarnings("deprecation") // Quarkus brings the registry of the former library.
@@ -24,7 +33,9 @@ final class ClientRoutes {
             @Observes Router router,
             NodeConfig config,
             ClientConnections clients,
-            GrpcRoute grpc,
+            Node node,
+            TenantRouter tenants,
+            GrpcMethods grpc,
             RestRoutes rest,
             HttpRoutes http,
             PrometheusMeterRegistry registry) {
@@ -32,7 +43,10 @@ final class ClientRoutes {
         int order = Integer.MIN_VALUE;
         router.route().order(order++).failureHandler(HttpRoutes::refuseMalformed);
         router.route().order(order++).handler(ClientPipeline.route(clients));
-        router.route().order(order++).handler(grpc);
+        router.route().order(order++).handler(tenants);
+        router.route()
+                .order(order++)
+                .handler(TenantRouter.either(grpc.route(grpc.ofCluster()), TenantEdge::grpc));
         router.route().order(order++).handler(new TransferEncodingHandler());
         if (!config.urls().listenHttp().isEmpty()) {
             router.route().order(order++).handler(new SeparateHttp(config)::refuseOnClientUrls);
@@ -40,17 +54,45 @@ final class ClientRoutes {
         if (config.console().mode() == Mode.READ_ONLY) {
             router.route().order(order++).handler(new ReadOnlyPages());
         }
-        router.route().order(order++).handler(rest.paths());
-        router.route("/metrics").order(order).handler(new MetricsHandler(registry::scrape));
+        router.route().order(order++).handler(TenantRouter.either(rest.paths(), TenantEdge::paths));
+        for (String path : List.of("/metrics*", "/debug*", "/q/*")) {
+            router.route(path).order(order++).handler(tenants::refuseTenants);
+        }
+        router.route("/metrics").order(order).handler(metrics(node, tenants, registry));
 
         // Among Quarkus' own routes, each bound to its path.
-        http.mount(router); // /version, /health, /livez, /readyz, /v3, /v3beta, /debug/vars
+        // /version, /health, /livez, /readyz, /v3, /v3beta, /debug/vars
+        http.mount(
+                router,
+                (routing, own) ->
+                        Optional.ofNullable(TenantRouter.edgeOf(routing))
+                                .map(TenantEdge::gateway)
+                                .orElse(own));
         router.route("/debug/*").handler(rest.debug(config.values().flag("enable-pprof")));
         ConsoleRoutes.mount(router, config.console()); // /console, and / for browsers
         // Then Quarkus REST, at /api/v1, for the requests that rest.paths() hands over.
 
         // What nobody else has answered.
         var root = config.values().flag("enable-store-api") ? router.route() : router.route("/");
-        root.last().handler(rest.root());
+        root.last().handler(TenantRouter.either(rest.root(), TenantEdge::root));
+    }
+
+    /** The series that name tenants are for the metrics URLs, and for observers. */
+    private static Handler<RoutingContext> metrics(
+            Node node, TenantRouter tenants, PrometheusMeterRegistry registry) {
+        var member = new MetricsHandler(registry::scrape);
+        var all =
+                new MetricsHandler(
+                        () -> registry.scrape() + TenantMetrics.text(node.tenants().all()));
+        return routing -> {
+            if (node.tenants().all().isEmpty() || ExtraListeners.isMonitoring(routing.request())) {
+                all.handle(routing);
+                return;
+            }
+            Future.fromCompletionStage(
+                            tenants.isObserver(routing.request()),
+                            routing.vertx().getOrCreateContext())
+                    .onSuccess(observer -> (observer ? all : member).handle(routing));
+        };
     }
 }

@@ -2,7 +2,9 @@ package io.metastore.app;
 
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.UnixSocket;
+import io.metastore.message.VertxInternals;
 import io.metastore.settings.SettingException;
+import io.netty.util.AttributeKey;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -30,6 +32,9 @@ import java.util.function.Function;
 final class ExtraListeners implements AutoCloseable {
     /** Binding and releasing an address takes milliseconds; whatever takes longer hangs. */
     private static final long PATIENCE_MILLIS = 10_000;
+
+    private static final AttributeKey<Boolean> MONITORING =
+            AttributeKey.valueOf(ExtraListeners.class.getName());
 
     private final Vertx vertx;
     private final NodeConfig.Urls urls;
@@ -68,6 +73,11 @@ final class ExtraListeners implements AutoCloseable {
         listen("listen-metrics-urls", urls.listenMetrics(), monitoring());
     }
 
+    /** Whether a request has arrived at a metrics URL. */
+    static boolean isMonitoring(HttpServerRequest request) {
+        return VertxInternals.channel(request).hasAttr(MONITORING);
+    }
+
     private Handler<HttpServerRequest> monitoring() {
         Router router = Router.router(vertx);
         Handler<HttpServerRequest> metrics = SeparateHttp.only(clients);
@@ -76,6 +86,7 @@ final class ExtraListeners implements AutoCloseable {
         return request -> {
             // Responses come later, and data that arrives in the meantime must not be lost.
             request.pause();
+            VertxInternals.channel(request).attr(MONITORING).set(true);
             router.handle(request);
         };
     }

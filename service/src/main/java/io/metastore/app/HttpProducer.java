@@ -1,9 +1,6 @@
 package io.metastore.app;
 
 import io.grpc.BindableService;
-import io.grpc.ServerInterceptor;
-import io.grpc.ServerInterceptors;
-import io.grpc.ServerServiceDefinition;
 import io.metastore.api.EtcdVersion;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
@@ -18,7 +15,7 @@ import io.metastore.connection.ConnectionExtension;
 import io.metastore.connection.SilenceLimits;
 import io.metastore.console.ConsoleSettings;
 import io.metastore.events.SlowWork;
-import io.metastore.grpc.interceptor.CallInterceptors;
+import io.metastore.grpc.GrpcMethods;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.http.HttpAccess;
@@ -45,7 +42,6 @@ import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -155,15 +151,8 @@ final class HttpProducer {
 
     @Produces
     @Singleton
-    GatewayMethods gatewayMethods(
-            @Any Instance<BindableService> services,
-            @GlobalInterceptor Instance<ServerInterceptor> interceptors) {
-        List<ServerInterceptor> passed = CallInterceptors.inOrder(interceptors.stream());
-        List<ServerServiceDefinition> definitions =
-                services.stream()
-                        .map(service -> ServerInterceptors.intercept(service, passed))
-                        .toList();
-        return new GatewayMethods(definitions);
+    GatewayMethods gatewayMethods(GrpcMethods grpc) {
+        return new GatewayMethods(grpc.ofCluster());
     }
 
     @Produces

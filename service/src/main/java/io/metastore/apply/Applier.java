@@ -3,18 +3,22 @@ package io.metastore.apply;
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.ResponseHeader;
+import io.metastore.apply.retries.RetryTable;
 import io.metastore.command.Command;
 import io.metastore.command.LevelRaise;
 import io.metastore.engine.WriteBatch;
 import io.metastore.level.Level;
 import io.metastore.member.MemberStore;
+import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.hash.RunningHash;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the commands of an entry in one write batch. This is deterministic: the same entries in
@@ -26,6 +30,7 @@ public final class Applier {
     private final StateStores stores;
     private final LongFunction<ResponseHeader> headers;
     private final BooleanSupplier prevKvWatched;
+    private IntFunction<@Nullable Applier> tenants = number -> null;
 
     /**
      * @param headers creates the response header of this member for a revision
@@ -39,6 +44,15 @@ public final class Applier {
         this.stores = stores;
         this.headers = headers;
         this.prevKvWatched = prevKvWatched;
+    }
+
+    /**
+     * Lets this applier of "default" pass on the commands of other tenants.
+     *
+     * @param appliers has those of all tenants that existed after the entry before, by number
+     */
+    public void includeTenants(IntFunction<@Nullable Applier> appliers) {
+        tenants = appliers;
     }
 
     /**
@@ -56,40 +70,77 @@ public final class Applier {
         if (!ProposerTable.admit(batch, entry.proposerId(), entry.sequence(), index)) {
             return EntryResult.RETRY;
         }
-        var hashed = new RunningHash(batch);
-        ApplyContext context =
-                new ApplyContext(
-                        hashed,
-                        stores.keys(),
-                        stores.leases().write(hashed),
-                        headers,
-                        prevKvWatched.getAsBoolean());
-        context.beginEntry(entry);
-        // The leases of a standby do not age, so its backups have their full time.
-        if (stores.standby().isPrimary()) {
-            context.leases().moveClock(entry.leaseClockMillis());
-        }
+        stores.tenants().moveClock(batch, entry.leaseClockMillis());
+        Part own = new Part(entry, batch);
+        var others = new TenantParts(this, entry, batch, tenants);
         List<Outcome> outcomes = new ArrayList<>(entry.commands().size());
         for (Command command : entry.commands()) {
-            context.beginAnswer(answers.roomFor(outcomes.size()));
-            Outcome outcome = outcome(command, context);
+            AnswerRoom room = answers.roomFor(outcomes.size());
+            Outcome outcome =
+                    command.getTenant() == 0 && !command.hasTenantChange()
+                            ? own.carryOut(command, room)
+                            : others.carryOut(command, room);
             outcomes.add(outcome);
             applied.accept(command, outcome);
         }
-        if (stores.level().isAtLeast(Level.TIMES)) {
-            TimeWriter.record(batch, context.undatedAfter(), entry.unixSeconds());
-            if (context.isCompacted()) {
-                TimeWriter.compact(batch);
+        return own.end(outcomes, others.end());
+    }
+
+    /** The commands of an entry that concern the state of this applier. */
+    final class Part {
+        private final Entry entry;
+        private final WriteBatch batch;
+        private final RunningHash hashed;
+        final ApplyContext context;
+
+        Part(Entry entry, WriteBatch batch) {
+            this.entry = entry;
+            this.batch = batch;
+            hashed = new RunningHash(batch);
+            context =
+                    new ApplyContext(
+                            hashed,
+                            stores.keys(),
+                            stores.leases().write(hashed),
+                            headers,
+                            prevKvWatched.getAsBoolean());
+            context.beginEntry(entry);
+            // The leases of a standby do not age, so its backups have their full time.
+            if (stores.standby().isPrimary()) {
+                context.leases().moveClock(entry.leaseClockMillis());
             }
         }
-        hashed.end();
-        return new EntryResult(
-                outcomes,
-                context.changes(),
-                context.changesLeftOut(),
-                context.expiredLeases(),
-                context.isCompacted(),
-                context.haveMembersChanged());
+
+        StateStores stores() {
+            return stores;
+        }
+
+        Outcome carryOut(Command command, @Nullable AnswerRoom room) {
+            context.beginAnswer(room);
+            return outcome(command, context);
+        }
+
+        EntryResult end(List<Outcome> outcomes, EntryResult.Tenants others) {
+            if (stores.level().isAtLeast(Level.TIMES)) {
+                TimeWriter.record(batch, context.undatedAfter(), entry.unixSeconds());
+                if (context.isCompacted()) {
+                    TimeWriter.compact(batch);
+                }
+            }
+            hashed.end();
+            return new EntryResult(
+                    outcomes,
+                    context.changes(),
+                    context.changesLeftOut(),
+                    context.expiredLeases(),
+                    context.isCompacted(),
+                    context.haveMembersChanged(),
+                    others);
+        }
+    }
+
+    StateStores stores() {
+        return stores;
     }
 
     /**
@@ -120,7 +171,11 @@ public final class Applier {
         try {
             Message response =
                     command.hasIdentity()
-                            ? IdentifiedTxn.apply(command, context, this::dispatch)
+                            ? IdentifiedTxn.apply(
+                                    command,
+                                    context,
+                                    RetryTable.requestsMax(stores.isDefault()),
+                                    this::dispatch)
                             : dispatch(command, context);
             return context.isAnswerTooLarge()
                     ? new Outcome.TooLarge()
@@ -133,6 +188,9 @@ public final class Applier {
     private Message dispatch(Command command, ApplyContext context) {
         CommandPermissions.check(stores.auth().state(), command, context.batch());
         Guards.check(stores.alarms(), command);
+        if (!stores.isDefault()) {
+            Guards.checkOfTenant(stores.clusterAlarms(), command);
+        }
         return switch (command.getRequestCase()) {
             case PUT -> KvApplier.put(context, command.getPut());
             case DELETE_RANGE -> KvApplier.deleteRange(context, command.getDeleteRange());
@@ -170,6 +228,7 @@ public final class Applier {
                     AUTH_ROLE_GRANT_PERMISSION,
                     AUTH_ROLE_REVOKE_PERMISSION ->
                     AuthApplier.apply(context, stores.auth(), command);
+            case TENANT_CHANGE -> throw new IllegalStateException("it concerns several states");
             case REQUEST_NOT_SET ->
                     throw new IllegalStateException(
                             "log entry carries a command that this version does not know");

@@ -42,7 +42,8 @@ final class CommandPermissions {
                     AUTH_ROLE_ADD,
                     AUTH_ROLE_DELETE,
                     AUTH_ROLE_GRANT_PERMISSION,
-                    AUTH_ROLE_REVOKE_PERMISSION ->
+                    AUTH_ROLE_REVOKE_PERMISSION,
+                    TENANT_CHANGE ->
                     access.root();
             default -> {}
         }

@@ -13,6 +13,7 @@ import java.util.List;
  * @param expiredLeases the number of leases that expired
  * @param compacted whether a command changed the compact revision
  * @param membersChanged whether a command may have changed the member list
+ * @param tenants what it has done to the tenants besides "default"
  */
 public record EntryResult(
         List<Outcome> outcomes,
@@ -20,6 +21,20 @@ public record EntryResult(
         long changesLeftOut,
         int expiredLeases,
         boolean compacted,
-        boolean membersChanged) {
-    static final EntryResult RETRY = new EntryResult(List.of(), List.of(), 0, 0, false, false);
+        boolean membersChanged,
+        Tenants tenants) {
+
+    /**
+     * @param parts in the order of the entry. They have no outcomes, and a tenant may have several
+     * @param registerChanged whether a tenant was added, changed or removed
+     */
+    public record Tenants(List<Part> parts, boolean registerChanged) {
+        static final Tenants NONE = new Tenants(List.of(), false);
+    }
+
+    /** The result of some commands of one tenant. */
+    public record Part(int tenant, EntryResult result) {}
+
+    static final EntryResult RETRY =
+            new EntryResult(List.of(), List.of(), 0, 0, false, false, Tenants.NONE);
 }

@@ -33,6 +33,24 @@ final class Guards {
         }
     }
 
+    /** The alarms of the cluster hold for each tenant, and the members are not its business. */
+    static void checkOfTenant(AlarmStore clusterAlarms, Command command) {
+        switch (command.getRequestCase()) {
+            case CLUSTER_BOOTSTRAP,
+                    MEMBER_PUBLICATION,
+                    MEMBER_ADDITION,
+                    MEMBER_REMOVAL,
+                    MEMBER_REPLACEMENT,
+                    MEMBER_UPDATE,
+                    MEMBER_PROMOTION,
+                    MEMBER_SURVIVAL,
+                    LEVEL_RAISE,
+                    TENANT_CHANGE ->
+                    throw EtcdError.NOT_FOR_TENANTS.exception();
+            default -> check(clusterAlarms, command);
+        }
+    }
+
     private static boolean blamesOthers(AlarmStore alarms, long id) {
         return alarms.raised().stream()
                 .anyMatch(

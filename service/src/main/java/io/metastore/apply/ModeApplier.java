@@ -147,7 +147,7 @@ final class ModeApplier {
     private StandbyState.Builder promoted(boolean forced) {
         StandbyState.Builder next = resumed();
         if (forced) {
-            jump();
+            jump(revision);
         }
         return next.setPrimary(state.getPrimary())
                 .setPrimaryClusterId(state.getPrimaryClusterId())
@@ -158,8 +158,15 @@ final class ModeApplier {
                                 .setForced(forced));
     }
 
-    private void jump() {
-        long target = RevisionJump.from(revision);
+    /** Makes a copy the primary, at a revision above that of the state which it replaces. */
+    void replace(long replacedRevision, long epoch) {
+        StandbyState.Builder next = resumed();
+        jump(Math.max(revision, replacedRevision));
+        stores.standby().put(batch, next.setEpoch(epoch).build());
+    }
+
+    private void jump(long seenRevision) {
+        long target = RevisionJump.from(seenRevision);
         HistoryRows.put(batch, HistoryKey.of(target, 0, ChangeKind.PUT), new byte[0], new byte[0]);
         MetaRows.put(batch, MetaRows.REVISION, target);
         TimeWriter.endAt(batch, revision);

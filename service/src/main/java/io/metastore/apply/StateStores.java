@@ -3,14 +3,20 @@ package io.metastore.apply;
 import io.metastore.alarm.AlarmStore;
 import io.metastore.auth.AuthStore;
 import io.metastore.engine.Engine;
+import io.metastore.engine.TenantEngine;
 import io.metastore.lease.LeaseStore;
 import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.member.MemberStore;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.standby.StandbyStore;
+import io.metastore.tenant.TenantStore;
 
-/** The stores that commands change: one for each kind of data, all over one engine. */
+/**
+ * The stores that the commands of one tenant change: one for each kind of data, all over one
+ * engine. The members, the level, the register and {@code clusterAlarms} are the same for all
+ * tenants.
+ */
 public record StateStores(
         MvccStore keys,
         LeaseStore leases,
@@ -18,8 +24,11 @@ public record StateStores(
         AlarmStore alarms,
         AuthStore auth,
         LevelStore level,
-        StandbyStore standby) {
-    /** Opens the stores of an engine. */
+        StandbyStore standby,
+        TenantStore tenants,
+        AlarmStore clusterAlarms) {
+
+    /** Opens the stores of an engine, which are those of the tenant "default". */
     public static StateStores of(Engine engine) {
         return of(engine, false);
     }
@@ -32,19 +41,43 @@ public record StateStores(
     private static StateStores of(Engine engine, boolean temporary) {
         // First, because rows of an unknown level must not be read.
         var level = new LevelStore(engine);
+        var alarms = new AlarmStore(engine);
         return new StateStores(
                 new MvccStore(engine, () -> temporary || level.isAtLeast(Level.LARGE_STORES)),
                 new LeaseStore(engine),
                 new MemberStore(engine),
+                alarms,
+                new AuthStore(engine),
+                level,
+                new StandbyStore(engine),
+                new TenantStore(engine),
+                alarms);
+    }
+
+    /** Opens the stores of another tenant. */
+    public StateStores ofTenant(TenantEngine engine) {
+        return new StateStores(
+                new MvccStore(engine, () -> true),
+                new LeaseStore(engine),
+                members,
                 new AlarmStore(engine),
                 new AuthStore(engine),
                 level,
-                new StandbyStore(engine));
+                new StandbyStore(engine),
+                tenants,
+                clusterAlarms);
+    }
+
+    public boolean isDefault() {
+        return alarms.equals(clusterAlarms);
     }
 
     /** Reloads what the stores keep in memory, after the state of the engine was replaced. */
     public void reload() {
-        level.reload();
+        if (isDefault()) {
+            level.reload();
+            tenants.reload();
+        }
         leases.reload();
         alarms.reload();
         auth.reload();

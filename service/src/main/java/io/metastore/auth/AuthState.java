@@ -102,6 +102,11 @@ public final class AuthState {
         return sorted(roles.keySet());
     }
 
+    /** The number of users and roles. */
+    public int size() {
+        return users.size() + roles.size();
+    }
+
     Map<String, User> users() {
         return users;
     }

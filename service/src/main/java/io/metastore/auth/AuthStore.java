@@ -1,7 +1,7 @@
 package io.metastore.auth;
 
 import com.google.protobuf.ByteString;
-import io.metastore.engine.Engine;
+import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -11,12 +11,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * them. Reads do not access the engine, so they are cheap enough for every request.
  */
 public final class AuthStore {
-    private final Engine engine;
+    private final View engine;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile AuthState state;
 
     /** Loads the users and roles in {@code engine}. */
-    public AuthStore(Engine engine) {
+    public AuthStore(View engine) {
         this.engine = engine;
         this.state = AuthRows.read(engine);
     }

@@ -1,6 +1,7 @@
 package io.metastore.backup;
 
 import io.metastore.api.EtcdVersion;
+import io.metastore.api.TenantNames;
 import io.metastore.bbolt.BoltBucket;
 import io.metastore.bbolt.BoltCursor;
 import io.metastore.bbolt.BoltReader;
@@ -14,6 +15,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -32,6 +34,7 @@ public final class BackupReader implements StateSource {
     private final Path file;
     private final BoltReader database;
     private final ProgressListener progress;
+    private boolean withTenants = true;
 
     private BackupReader(Path file, BoltReader database, ProgressListener progress) {
         this.file = file;
@@ -127,6 +130,43 @@ public final class BackupReader implements StateSource {
         return revision;
     }
 
+    /** The names of the tenants in the backup besides "default". */
+    public List<String> tenants() {
+        return TenantBuckets.read(database).stream()
+                .map(stored -> stored.tenant().getName())
+                .sorted()
+                .toList();
+    }
+
+    /** Lets {@link #load} leave the other tenants out. */
+    public BackupReader alone() {
+        withTenants = false;
+        return this;
+    }
+
+    /**
+     * The backup of one of its {@link #tenants}, or of "default". Closing either closes both.
+     *
+     * @throws NoSuchElementException if it has no such tenant
+     */
+    public BackupReader ofTenant(String name) {
+        return name.equals(TenantNames.DEFAULT)
+                ? alone()
+                : new BackupReader(
+                        file,
+                        TenantBuckets.read(database).stream()
+                                .filter(stored -> stored.tenant().getName().equals(name))
+                                .findFirst()
+                                .orElseThrow()
+                                .buckets(),
+                        progress);
+    }
+
+    /** The same as the first copy of a standby. Closing either closes both. */
+    public BaseSteps steps() {
+        return new BaseSteps(database);
+    }
+
     /** Passes on the rows of users and roles, as an engine stores them. */
     public void visitAuth(BiConsumer<byte[], byte[]> visitor) {
         for (String name : Buckets.AUTH) {
@@ -200,6 +240,9 @@ public final class BackupReader implements StateSource {
         try {
             new BackupLoader(engine, watcher).load(database, meta.compaction());
             RevisionBump.apply(engine, options.bumpRevision());
+            if (withTenants) {
+                TenantBuckets.load(database, engine, options.bumpRevision(), watcher);
+            }
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new CorruptBackupException(file + ": " + e.getMessage(), e);
         }

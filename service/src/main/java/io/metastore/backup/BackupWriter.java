@@ -22,6 +22,16 @@ public final class BackupWriter {
      * java.io.InterruptedIOException}.
      */
     public static BackupWriter of(Snapshot snapshot) throws IOException {
+        return new BackupWriter(
+                BoltWriter.measure(
+                        rows -> {
+                            new SnapshotRows(snapshot).writeTo(rows);
+                            TenantBuckets.write(snapshot, rows);
+                        }));
+    }
+
+    /** The same without the other tenants. */
+    public static BackupWriter alone(Snapshot snapshot) throws IOException {
         return new BackupWriter(BoltWriter.measure(new SnapshotRows(snapshot)));
     }
 

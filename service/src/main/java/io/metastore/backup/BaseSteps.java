@@ -27,7 +27,11 @@ public final class BaseSteps implements AutoCloseable {
 
     /** Reads the file once. Its digest must have been checked. */
     public BaseSteps(Path file) {
-        database = BoltReader.open(file);
+        this(BoltReader.open(file));
+    }
+
+    BaseSteps(BoltReader database) {
+        this.database = database;
         try {
             CompactionState compaction = BackupMeta.of(database).compaction();
             end.setScheduledCompaction(compaction.scheduled())
@@ -76,6 +80,11 @@ public final class BaseSteps implements AutoCloseable {
 
     public long revision() {
         return end.getRevision();
+    }
+
+    /** The size of all versions. */
+    public long bytes() {
+        return bytes;
     }
 
     /** The step that begins the copy. */

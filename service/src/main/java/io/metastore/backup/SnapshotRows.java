@@ -1,6 +1,7 @@
 package io.metastore.backup;
 
 import io.metastore.alarm.AlarmStore;
+import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.backup.format.StoredLease;
@@ -10,10 +11,13 @@ import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
+import io.metastore.engine.TenantSnapshot;
 import io.metastore.lease.Lease;
 import io.metastore.lease.LeaseStore;
 import io.metastore.member.MemberStore;
 import io.metastore.mvcc.CompactionState;
+import io.metastore.standby.StandbyStore;
+import io.metastore.tenant.TenantStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.Arrays;
@@ -93,6 +97,11 @@ final class SnapshotRows implements BoltSource {
     private void writeLeases(BoltRows rows) throws IOException {
         rows.bucket(Buckets.text(Buckets.LEASE));
         long clockMillis = LeaseStore.clockMillis(snapshot);
+        // The clock of a tenant moves only with its own commands.
+        if (snapshot instanceof TenantSnapshot tenant
+                && StandbyStore.read(tenant).getMode() == Mode.PRIMARY) {
+            clockMillis = Math.max(clockMillis, TenantStore.clockMillis(tenant.cluster()));
+        }
         for (Lease lease : LeaseStore.all(snapshot)) {
             StoredLease stored =
                     StoredLease.newBuilder()
@@ -110,10 +119,14 @@ final class SnapshotRows implements BoltSource {
         return Math.max(1, roundedUp);
     }
 
+    private List<Member> members() {
+        return snapshot instanceof TenantSnapshot ? List.of() : MemberStore.members(snapshot);
+    }
+
     private void writeMembers(BoltRows rows) throws IOException {
         rows.bucket(Buckets.text(Buckets.MEMBERS));
         List<Member> members =
-                MemberStore.members(snapshot).stream()
+                members().stream()
                         .sorted(Comparator.comparing(member -> Long.toHexString(member.getID())))
                         .toList();
         for (Member member : members) {
@@ -124,9 +137,7 @@ final class SnapshotRows implements BoltSource {
 
     private void writeMeta(BoltRows rows) throws IOException {
         rows.bucket(Buckets.text(Buckets.META));
-        rows.row(
-                Buckets.text(Buckets.CONF_STATE),
-                MemberJson.confState(MemberStore.members(snapshot)));
+        rows.row(Buckets.text(Buckets.CONF_STATE), MemberJson.confState(members()));
         if (snapshot.appliedIndex() > 0) {
             byte[] index = Buckets.number(snapshot.appliedIndex());
             rows.row(Buckets.text(Buckets.CONSISTENT_INDEX), index);

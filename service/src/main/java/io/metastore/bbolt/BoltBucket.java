@@ -27,6 +27,10 @@ public final class BoltBucket {
         return name;
     }
 
+    BoltBucket named(String other) {
+        return new BoltBucket(pages, other, header);
+    }
+
     /** The rows, ascending by key. */
     public BoltCursor rows() {
         long root = pages.bytes(header).getLong(0);

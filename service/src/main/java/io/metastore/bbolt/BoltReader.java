@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Any number of threads may read, each with its own cursors.
  */
 public final class BoltReader implements AutoCloseable {
-    /** etcd has ten. */
-    private static final int BUCKETS_MAX = 1024;
+    /** etcd has ten, and each tenant of MetaStore has about as many. */
+    private static final int BUCKETS_MAX = 2_000_000;
 
     private final FilePages pages;
     private final List<BoltBucket> buckets;
@@ -58,6 +60,25 @@ public final class BoltReader implements AutoCloseable {
     /** All buckets, in ascending order of their names. */
     public List<BoltBucket> buckets() {
         return buckets;
+    }
+
+    /**
+     * The buckets by the part of their name up to the last slash, each group as if it were a file
+     * of its own. Closing one closes all.
+     */
+    public SortedMap<String, BoltReader> folders() {
+        SortedMap<String, List<BoltBucket>> groups = new TreeMap<>();
+        for (BoltBucket bucket : buckets) {
+            int end = bucket.name().lastIndexOf('/') + 1;
+            if (end > 0) {
+                groups.computeIfAbsent(bucket.name().substring(0, end), first -> new ArrayList<>())
+                        .add(bucket.named(bucket.name().substring(end)));
+            }
+        }
+        SortedMap<String, BoltReader> folders = new TreeMap<>();
+        groups.forEach(
+                (name, group) -> folders.put(name, new BoltReader(pages, List.copyOf(group))));
+        return folders;
     }
 
     /** The bucket with that name, or null. */

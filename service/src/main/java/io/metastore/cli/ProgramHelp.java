@@ -22,6 +22,7 @@ final class ProgramHelp {
                            Manage leases, hold locks and take part in elections.
               auth, user, role
                            Manage users and their permissions.
+              tenant       Manages tenants: many separate stores in one cluster.
               endpoint     Shows the status, health and data hash of individual members.
               member       Lists, adds, promotes, updates and removes members of a cluster.
               alarm, defrag, move-leader

@@ -15,7 +15,9 @@ import io.metastore.cli.tool.snapshot.BackupVerifyCommand;
 import io.metastore.cli.tool.snapshot.SnapshotRestoreCommand;
 import io.metastore.cli.tool.snapshot.SnapshotSaveCommand;
 import io.metastore.cli.tool.snapshot.SnapshotStatusCommand;
+import io.metastore.cli.tool.snapshot.TenantRestoreCommand;
 import io.metastore.cli.tool.standby.StandbyCommands;
+import io.metastore.cli.tool.tenant.TenantCommands;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -33,6 +35,7 @@ enum ToolTable {
     SNAPSHOT(Start.HASHING, ""),
     BACKUP(Start.COPYING, "run"),
     STANDBY(Start.WHOLE, "follow"),
+    TENANT(Start.HASHING, ""),
     EXPORT(Start.SHORT, ""),
     CHECK(Start.WHOLE, ""),
     CERT(Start.SHORT, ""),
@@ -65,6 +68,7 @@ enum ToolTable {
             case SNAPSHOT -> snapshot();
             case BACKUP -> backup();
             case STANDBY -> StandbyCommands.command();
+            case TENANT -> TenantCommands.command(TenantRestoreCommand.command());
             case EXPORT -> BackupExportCommand.command();
             case CHECK -> CheckCommand.command();
             case CERT -> CertCommand.command();

@@ -119,6 +119,16 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
         }
     }
 
+    /** The memory that the messages of a connection take. Any thread. */
+    static long heldBytes(Channel channel) {
+        return channel.attr(KEY).get().account.heldBytes();
+    }
+
+    /** Closes a connection without waiting for its calls. Any thread. */
+    static void drop(Channel channel) {
+        channel.attr(KEY).get().account.drop();
+    }
+
     private void install(ChannelHandlerContext transport) {
         ChannelPipeline pipeline = channel.pipeline();
         if (transport.handler() instanceof Http2ConnectionHandler http2) {

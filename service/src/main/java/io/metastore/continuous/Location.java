@@ -389,7 +389,7 @@ public final class Location {
         }
     }
 
-    Shelf shelf() {
+    public Shelf shelf() {
         return shelf;
     }
 

@@ -6,6 +6,7 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.apply.ChangeReplay;
 import io.metastore.apply.StateStores;
 import io.metastore.backup.BackupReader;
+import io.metastore.backup.BackupWriter;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.RevisionBump;
 import io.metastore.backup.StateSource;
@@ -14,6 +15,7 @@ import io.metastore.disk.DirectoryTree;
 import io.metastore.disk.PrivateFiles;
 import io.metastore.disk.library.UnpackedLibrary;
 import io.metastore.engine.Engine;
+import io.metastore.engine.Snapshot;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.rocksdb.RocksDbEngine;
 import io.metastore.feed.Base;
@@ -31,6 +33,7 @@ import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.mvcc.row.KeyRange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,6 +115,17 @@ public final class Replay implements StateSource {
         }
     }
 
+    /** Writes the state as a snapshot without a digest. */
+    public void writeTo(Path file) throws IOException {
+        try (Engine engine = temporaryEngine()) {
+            load(engine, RestoreOptions.DEFAULT);
+            try (Snapshot state = engine.snapshot();
+                    FileChannel channel = PrivateFiles.create(file)) {
+                var unused = BackupWriter.alone(state).writeDatabase(channel);
+            }
+        }
+    }
+
     /** The keys with a prefix, a page at a time. */
     public static Iterator<KeyValue> iterator(MvccStore keys, ByteString prefix) {
         return Stream.iterate(
@@ -160,7 +174,7 @@ public final class Replay implements StateSource {
             location.fetch(base, file, progress.base());
             try (BackupReader reader = BackupReader.open(file, progress.base())) {
                 // Fetching has checked the digest.
-                reader.load(engine, new RestoreOptions(true, 0));
+                reader.alone().load(engine, new RestoreOptions(true, 0));
             }
             Files.delete(file);
             StateStores stores = StateStores.ofTemporary(engine);

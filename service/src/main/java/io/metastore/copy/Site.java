@@ -11,6 +11,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.metastore.api.EtcdError;
 import io.metastore.api.OwnHeaders;
+import io.metastore.api.TenantNames;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
@@ -26,6 +27,10 @@ import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.api.raftkv.GetNodeInfoRequest;
 import io.metastore.api.raftkv.RaftKVServiceGrpc;
+import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.ListTenantsResponse;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantsGrpc;
 import io.metastore.client.grpc.Dialer;
 import io.metastore.client.grpc.Failover;
 import io.metastore.text.ExplainedFailure;
@@ -108,7 +113,11 @@ public final class Site implements AutoCloseable {
 
     /** A call to the present member, for {@link Responses}. */
     public <Q, A> ClientCall<Q, A> stream(MethodDescriptor<Q, A> method, int responseBytesMax) {
-        return channel()
+        // Each tenant has a feed of its own.
+        var headers = new Metadata();
+        headers.put(OwnHeaders.ONE_TENANT, "true");
+        return ClientInterceptors.intercept(
+                        channel(), MetadataUtils.newAttachHeadersInterceptor(headers))
                 .newCall(method, Responses.OPTIONS.withMaxInboundMessageSize(responseBytesMax));
     }
 
@@ -232,6 +241,32 @@ public final class Site implements AutoCloseable {
                                                 RaftKVServiceGrpc.getGetNodeInfoMethod(),
                                                 GetNodeInfoRequest.getDefaultInstance())
                                         .map(old -> StandbyStatusResponse.getDefaultInstance()));
+    }
+
+    /**
+     * The tenants besides "default". There are none in etcd, in an older MetaStore, and for the
+     * client of a tenant.
+     *
+     * @param brief whether to leave out their certificates
+     */
+    public List<TenantInfo> tenants(boolean brief) {
+        return repeat(() -> askTenants(brief)).getTenantsList().stream()
+                .filter(tenant -> !tenant.getName().endsWith(TenantNames.RESTORE))
+                .toList();
+    }
+
+    private ListTenantsResponse askTenants(boolean brief) {
+        try {
+            return askIfKnown(
+                            TenantsGrpc.getListTenantsMethod(),
+                            ListTenantsRequest.newBuilder().setBrief(brief).build())
+                    .orElse(ListTenantsResponse.getDefaultInstance());
+        } catch (StatusRuntimeException e) {
+            if (EtcdError.NOT_FOR_TENANTS.message().equals(e.getStatus().getDescription())) {
+                return ListTenantsResponse.getDefaultInstance();
+            }
+            throw e;
+        }
     }
 
     private <Q, A> Optional<A> askIfKnown(MethodDescriptor<Q, A> method, Q request) {

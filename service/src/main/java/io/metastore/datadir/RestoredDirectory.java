@@ -17,8 +17,10 @@ import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.member.Identity;
 import io.metastore.member.MemberStore;
+import io.metastore.mvcc.hash.RunningHash;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.RestoredLog;
+import io.metastore.tenant.TenantStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -253,6 +255,7 @@ public final class RestoredDirectory {
             throws IOException {
         Path work = Files.createDirectory(PrivateFiles.createDirectory(fresh).resolve(WORK));
         RestoredState restored;
+        int level;
         // Use an engine on disk to sort the rows, because the backup may be larger than memory.
         try (RocksDbEngine engine = RocksDbEngine.openTemporary(work, MemberFiles.METADATA)) {
             try (StateSource backup = source.open(fresh.resolve(ROOM))) {
@@ -262,8 +265,12 @@ public final class RestoredDirectory {
             begin(engine, disableAuth);
             RestoredLog.create(member, voters(), state -> write(engine, state));
             restored = RestoredState.of(engine);
+            level =
+                    Math.max(
+                            new LevelStore(engine).current(),
+                            checkpoint ? CHECKPOINT_LEVEL.number() : 0);
         }
-        int level = checkpoint ? CHECKPOINT_LEVEL.number() : 0;
+
         new ClusterFile(member).write(identity.owner().toBuilder().setLayout(level).build());
         DirectoryTree.delete(work);
         Files.createDirectory(work);
@@ -278,6 +285,11 @@ public final class RestoredDirectory {
             }
             if (checkpoint) {
                 LevelStore.requireProgram(batch, CHECKPOINT_LEVEL);
+            }
+            // A program below this level would not see the tenants.
+            if (TenantStore.read(engine).isUsed()) {
+                new LevelStore(engine).raise(batch, Level.TENANTS.number());
+                RunningHash.begin(batch);
             }
             new MemberStore(engine).bootstrap(batch, identity.owner().getCluster());
             batch.applied(RestoredLog.INDEX, RestoredLog.TERM);

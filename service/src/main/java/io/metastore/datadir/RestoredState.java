@@ -6,6 +6,7 @@ import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.mvcc.MvccStore;
+import io.metastore.tenant.TenantStore;
 import java.util.List;
 
 /**
@@ -15,9 +16,10 @@ import java.util.List;
  * @param compactRevision the compact revision; -1 if there is none
  * @param keys the number of live keys
  * @param alarms the types of the alarms that are raised
+ * @param tenants how many there are besides "default", which the other figures are about
  */
 public record RestoredState(
-        long revision, long compactRevision, long keys, List<AlarmType> alarms) {
+        long revision, long compactRevision, long keys, List<AlarmType> alarms, int tenants) {
     public RestoredState {
         alarms = List.copyOf(alarms);
     }
@@ -32,6 +34,7 @@ public record RestoredState(
                         .map(AlarmMember::getAlarm)
                         .distinct()
                         .sorted()
-                        .toList());
+                        .toList(),
+                TenantStore.read(engine).all().size());
     }
 }

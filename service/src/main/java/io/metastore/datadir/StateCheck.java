@@ -3,8 +3,11 @@ package io.metastore.datadir;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.command.DataOwner;
+import io.metastore.command.TenantRecord;
 import io.metastore.engine.EngineException;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.TenantUsage;
+import io.metastore.engine.TenantView;
 import io.metastore.engine.View;
 import io.metastore.jdk.ProgressListener;
 import io.metastore.lease.LeaseCheck;
@@ -12,6 +15,8 @@ import io.metastore.member.MemberStore;
 import io.metastore.mvcc.HistoryCheck;
 import io.metastore.mvcc.row.Records;
 import io.metastore.standby.StandbyStore;
+import io.metastore.tenant.TenantStore;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +25,7 @@ final class StateCheck implements HistoryCheck.CheckListener {
     private static final int ROWS_PER_REPORT = 1000;
 
     private final View view;
+    private final String where;
     private final Findings findings;
     private final ProgressListener progress;
     private final LeaseCheck leases;
@@ -27,10 +33,18 @@ final class StateCheck implements HistoryCheck.CheckListener {
     private long attached;
 
     StateCheck(View view, Findings findings, ProgressListener progress) {
+        this(view, findings, progress, "");
+    }
+
+    /**
+     * @param where stands before each problem
+     */
+    private StateCheck(View view, Findings findings, ProgressListener progress, String where) {
+        this.where = where;
         this.view = view;
         this.findings = findings;
         this.progress = progress;
-        this.leases = new LeaseCheck(view, this::leaseOf, findings::problem);
+        this.leases = new LeaseCheck(view, this::leaseOf, this::problem);
     }
 
     /**
@@ -43,16 +57,44 @@ final class StateCheck implements HistoryCheck.CheckListener {
             if (StandbyStore.read(view).getMode() == Mode.LOADING) {
                 // Its revisions and leases arrive after its rows.
                 checkMembers(owner);
-                findings.facts("the unfinished first copy of a standby; keys are not checked");
+                findings.facts(
+                        "the unfinished first copy of a standby; keys are not checked"
+                                + checkTenants());
                 return;
             }
             new HistoryCheck(view, this).run();
             leases.run();
             checkMembers(owner);
-            findings.facts("%d rows, %d keys with a lease".formatted(rows, attached));
+            findings.facts(
+                    "%d rows, %d keys with a lease".formatted(rows, attached) + checkTenants());
         } catch (RuntimeException e) {
             findings.problem("reading failed: " + e.getMessage());
         }
+    }
+
+    /** Returns what it adds to the facts. */
+    private String checkTenants() {
+        Collection<TenantRecord> tenants = TenantStore.read(view).all();
+        long all = 0;
+        for (TenantRecord tenant : tenants) {
+            var own =
+                    new StateCheck(
+                            new TenantView(view, tenant.getNumber()),
+                            findings,
+                            progress,
+                            "tenant %s: ".formatted(tenant.getName()));
+            TenantUsage usage = TenantUsage.read(view, tenant.getNumber());
+            long keys = own.view.count(Keyspace.LATEST, new byte[0], null);
+            if (usage == null || usage.keys() != keys) {
+                own.problem("it has %d keys, but its usage is %s".formatted(keys, usage));
+            }
+            if (StandbyStore.read(own.view).getMode() != Mode.LOADING) {
+                new HistoryCheck(own.view, own).run();
+                own.leases.run();
+            }
+            all += own.rows;
+        }
+        return tenants.isEmpty() ? "" : "; %d rows in %d tenants".formatted(all, tenants.size());
     }
 
     private void checkMembers(@Nullable DataOwner owner) {
@@ -99,7 +141,7 @@ final class StateCheck implements HistoryCheck.CheckListener {
 
     @Override
     public void problem(String sentence) {
-        findings.problem(sentence);
+        findings.problem(where + sentence);
     }
 
     @Override

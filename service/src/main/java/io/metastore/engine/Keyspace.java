@@ -26,14 +26,49 @@ public enum Keyspace {
     /** Members of the cluster, by id. */
     MEMBER(5),
     /** Metadata of the state: revisions, cluster id, lease clock and others. */
-    META(6);
+    META(6),
+    /** The twins: the same rows for all tenants but "default". See {@link TenantView}. */
+    TENANT_LATEST(7, LATEST),
+    TENANT_HISTORY(8, HISTORY),
+    TENANT_INDEX(9, INDEX),
+    TENANT_LEASE(10, LEASE),
+    TENANT_AUTH(11, AUTH),
+    TENANT_META(12, META);
 
     private static final Keyspace[] BY_ID = values();
 
     private final int id;
+    private final @Nullable Keyspace original;
 
     Keyspace(int id) {
+        this(id, null);
+    }
+
+    Keyspace(int id, @Nullable Keyspace original) {
         this.id = id;
+        this.original = original;
+    }
+
+    /** What kind of rows it has: for a twin, the keyspace that it is the twin of. */
+    public Keyspace role() {
+        return original == null ? this : original;
+    }
+
+    public boolean isTwin() {
+        return original != null;
+    }
+
+    /** Where tenants have these rows. They have no members. */
+    Keyspace twin() {
+        return switch (this) {
+            case LATEST -> TENANT_LATEST;
+            case HISTORY -> TENANT_HISTORY;
+            case INDEX -> TENANT_INDEX;
+            case LEASE -> TENANT_LEASE;
+            case AUTH -> TENANT_AUTH;
+            case META -> TENANT_META;
+            default -> throw new IllegalArgumentException("a tenant has no rows in " + this);
+        };
     }
 
     /**

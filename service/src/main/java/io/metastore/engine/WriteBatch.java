@@ -23,6 +23,11 @@ public interface WriteBatch extends View, AutoCloseable {
         put(Keyspace.LATEST, key, value);
     }
 
+    /** Like {@link #putShared}, in the twins of the two keyspaces. */
+    default void putSharedTwin(byte[] key, byte[] historyKey, byte[] value) {
+        put(Keyspace.TENANT_LATEST, key, value);
+    }
+
     /** Deletes a row, if it exists. */
     void delete(Keyspace keyspace, byte[] key);
 

@@ -26,6 +26,7 @@ import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.input.InvalidInputException;
 import io.metastore.node.Node;
+import io.metastore.node.Tenant;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
 import io.metastore.node.maintenance.BackupReports;
@@ -38,6 +39,7 @@ import io.metastore.node.upgrade.UpgradeRejectedException;
 import io.metastore.node.upgrade.UpgradeService;
 import io.quarkus.grpc.GrpcService;
 import io.smallrye.mutiny.Uni;
+import jakarta.inject.Inject;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -53,15 +55,20 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final StandbyService standby;
     private final BackupReports backups;
 
+    @Inject
     AdminGrpcService(Calls calls, Node node) {
+        this(calls, node, node.tenant());
+    }
+
+    AdminGrpcService(Calls calls, Node node, Tenant tenant) {
         this.calls = calls;
         upgrades = node.services().upgrades();
-        top = node.services().top();
-        backups = node.services().backupReports();
-        times = node.tenant().times();
-        browse = node.tenant().browsing();
-        space = node.tenant().space();
-        standby = node.tenant().standby();
+        top = tenant.member().top();
+        backups = tenant.member().backupReports();
+        times = tenant.times();
+        browse = tenant.browsing();
+        space = tenant.space();
+        standby = tenant.standby();
     }
 
     @Override

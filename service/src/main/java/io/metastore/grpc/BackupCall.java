@@ -4,6 +4,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.grpc.Calls.CallClient;
+import io.metastore.grpc.interceptor.Presented;
 import io.metastore.node.maintenance.BackupService;
 import io.metastore.node.maintenance.BackupStream;
 import java.util.Objects;
@@ -27,9 +28,11 @@ final class BackupCall {
             SnapshotRequest request,
             ServerCallStreamObserver<SnapshotResponse> observer) {
         BackupCall call = new BackupCall(observer);
+        boolean alone = Presented.current().oneTenant();
         observer.setOnCancelHandler(call::end);
         observer.setOnReadyHandler(call::send);
-        client.call(caller -> backups.open(request, caller, call::send)).whenComplete(call::opened);
+        client.call(caller -> backups.open(request, alone, caller, call::send))
+                .whenComplete(call::opened);
     }
 
     private void opened(@Nullable BackupStream opened, @Nullable Throwable failure) {

@@ -15,8 +15,10 @@ import io.metastore.node.access.Callers;
 import io.metastore.node.access.UnavailableException;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.StandbyException;
+import io.metastore.tenant.TenantRules;
 import io.netty.channel.EventLoop;
 import io.smallrye.mutiny.Uni;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -36,8 +38,13 @@ final class Calls {
 
     private final Callers callers;
 
+    @Inject
     Calls(Tenant tenant) {
-        callers = tenant.callers();
+        this(tenant.callers());
+    }
+
+    Calls(Callers callers) {
+        this.callers = callers;
     }
 
     /** The client of the current call. */
@@ -113,10 +120,20 @@ final class Calls {
         observer.onError(status(failure));
     }
 
-    private static StatusRuntimeException status(Throwable failure) {
+    static StatusRuntimeException status(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof UnavailableException || cause instanceof StandbyException) {
             return Status.UNAVAILABLE.withDescription(cause.getMessage()).asRuntimeException();
+        }
+        if (cause instanceof TenantRules.Rejected rejected) {
+            Status status =
+                    switch (rejected.kind()) {
+                        case INVALID -> Status.INVALID_ARGUMENT;
+                        case NOT_FOUND -> Status.NOT_FOUND;
+                        case EXISTS -> Status.ALREADY_EXISTS;
+                        case CONFLICT, NONE, UNRECOGNIZED -> Status.FAILED_PRECONDITION;
+                    };
+            return status.withDescription(cause.getMessage()).asRuntimeException();
         }
         if (!(cause instanceof EtcdException || cause instanceof StatusRuntimeException)) {
             LOG.error("unexpected failure of a call", cause);

@@ -23,10 +23,12 @@ import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.node.Node;
+import io.metastore.node.Tenant;
 import io.metastore.node.maintenance.Maintenance;
 import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.node.membership.LeadershipTransfer;
 import io.quarkus.grpc.GrpcService;
+import jakarta.inject.Inject;
 
 /** {@code etcdserverpb.Maintenance}. Event loop. */
 @GrpcService
@@ -36,10 +38,15 @@ public final class MaintenanceGrpcService extends MaintenanceGrpc.MaintenanceImp
     private final Maintenance tasks;
     private final LeadershipTransfer transfer;
 
+    @Inject
     MaintenanceGrpcService(Calls calls, Node node) {
+        this(calls, node, node.tenant());
+    }
+
+    MaintenanceGrpcService(Calls calls, Node node, Tenant tenant) {
         this.calls = calls;
-        maintenance = node.services().maintenance();
-        tasks = node.tenant().maintenance();
+        maintenance = tenant.member().maintenance();
+        tasks = tenant.maintenance();
         transfer = node.membership().transfer();
     }
 

@@ -23,6 +23,7 @@ import io.metastore.node.raftkv.NodeFacts;
 import io.metastore.node.raftkv.RaftKvService;
 import io.metastore.node.runtime.Failures;
 import io.quarkus.grpc.GrpcService;
+import jakarta.inject.Inject;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -33,15 +34,20 @@ public final class RaftKvGrpcService extends RaftKVServiceGrpc.RaftKVServiceImpl
     private final Calls calls;
     private final RaftKvService service;
 
+    @Inject
     RaftKvGrpcService(Calls calls, Node node) {
+        this(calls, node.tenant());
+    }
+
+    RaftKvGrpcService(Calls calls, Tenant tenant) {
         this.calls = calls;
-        Tenant tenant = node.tenant();
+
         service =
                 new RaftKvService(
                         tenant.kv(),
                         tenant.repeatableWrites(),
                         tenant.browsing(),
-                        new NodeFacts(node.services().cluster(), node.services().maintenance()));
+                        new NodeFacts(tenant.member().cluster(), tenant.member().maintenance()));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.vertx.core.Handler;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** The paths that etcd has, except {@code /metrics}. */
 public final class HttpRoutes {
@@ -42,6 +43,14 @@ public final class HttpRoutes {
 
     /** Each route is bound to its path, so gRPC calls never pass through one. */
     public void mount(Router router) {
+        mount(router, (routing, own) -> own);
+    }
+
+    /**
+     * @param gateways gives a request the gateway of its tenant, from that of "default"
+     */
+    public void mount(
+            Router router, BiFunction<RoutingContext, GatewayHandler, GatewayHandler> gateways) {
         Handler<RoutingContext> guard = new AccessHandler(access);
         for (String path : new String[] {"/v3*", "/version", "/health", "/livez*", "/readyz*"}) {
             router.route(path).handler(guard);
@@ -51,7 +60,9 @@ public final class HttpRoutes {
         router.route("/debug/pprof*").handler(guard).handler(HttpRoutes::noGoProfiles);
         health.mount(router);
         gateway.ifPresent(
-                handler -> {
+                own -> {
+                    Handler<RoutingContext> handler =
+                            routing -> gateways.apply(routing, own).handle(routing);
                     router.route("/v3/*").handler(handler);
                     router.route("/v3beta/*").handler(handler);
                 });

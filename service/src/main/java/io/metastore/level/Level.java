@@ -59,7 +59,47 @@ public enum Level {
             "metastore.v1.ImportRequest.sequence",
             "metastore.v1.ImportRequest.data",
             "metastore.v1.ImportRequest.more",
-            "metastore.v1.ImportRequest.primary_revision");
+            "metastore.v1.ImportRequest.primary_revision"),
+
+    /** A cluster can have tenants, whose rows are in keyspaces of their own. */
+    TENANTS(
+            7,
+            "0.4.0",
+            "metastore.Command.tenant",
+            "metastore.Command.tenant_change",
+            "metastore.TenantChange.action",
+            "metastore.TenantChange.values",
+            "metastore.TenantChange.sets_hosts",
+            "metastore.TenantChange.sets_authorities",
+            "metastore.TenantChange.root_password",
+            "metastore.TenantChange.quotas_bytes_max",
+            "metastore.TenantChange.tenants_max",
+            "metastore.TenantChange.Action.UNSPECIFIED",
+            "metastore.TenantChange.Action.ADD",
+            "metastore.TenantChange.Action.SET",
+            "metastore.TenantChange.Action.REMOVE",
+            "metastore.TenantChange.Action.BEGIN_RESTORE",
+            "metastore.TenantChange.Action.FINISH_RESTORE",
+            "metastore.TenantRecord.number",
+            "metastore.TenantRecord.name",
+            "metastore.TenantRecord.id_seed",
+            "metastore.TenantRecord.hosts",
+            "metastore.TenantRecord.authorities",
+            "metastore.TenantRecord.open",
+            "metastore.TenantRecord.limits",
+            "metastore.TenantAuthority.certificate",
+            "metastore.TenantAuthority.key_digest",
+            "metastore.v1.TenantLimits.quota_bytes",
+            "metastore.v1.TenantLimits.retention_seconds",
+            "metastore.v1.TenantLimits.writes_per_second",
+            "metastore.v1.TenantLimits.write_bytes_per_second",
+            "metastore.v1.TenantLimits.reads_per_second",
+            "metastore.v1.TenantLimits.read_bytes_per_second",
+            "metastore.v1.TenantLimits.scan_percent",
+            "metastore.v1.TenantLimits.watchers",
+            "metastore.v1.TenantLimits.connections",
+            "metastore.v1.TenantLimits.leases",
+            "metastore.v1.TenantLimits.keys_per_write");
 
     /** The highest level that this program can run at. */
     public static final Level HIGHEST = values()[values().length - 1];

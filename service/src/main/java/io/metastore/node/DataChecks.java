@@ -5,22 +5,24 @@ import io.metastore.node.maintenance.Verification;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.repair.AutoRepair;
 import io.metastore.node.repair.RepairRequests;
+import io.metastore.verification.ClusterHashes;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Creates and starts the parts of a node that compare members and replace a damaged one. */
 final class DataChecks {
     private final Node node;
     private final AutoRepair repair;
     private final Verification verification;
+    private final Map<Tenant, Verification.Checks> tenants = new HashMap<>();
 
     DataChecks(Node node) {
         this.node = node;
-        var hashes =
-                new PeerHashes(
-                        node.cluster(),
-                        node.tenant().maintenance().hashes(),
-                        node.consensus,
-                        new PeerRequestSender(node.consensus),
-                        node.settings.proposals().timeoutMillis());
+        ClusterHashes hashes = hashesOf(node.tenant());
         repair =
                 new AutoRepair(
                         node.settings.reconfiguration().autoRepair(),
@@ -29,7 +31,14 @@ final class DataChecks {
                         node.consensus,
                         node.leadership(),
                         new AutoRepair.Parts(
-                                node.proposals(), hashes, node.stores.level()::current),
+                                node.proposals(),
+                                () ->
+                                        Stream.concat(
+                                                        Stream.of(hashes),
+                                                        ofTenants().stream()
+                                                                .map(Verification.Checks::hashes))
+                                                .toList(),
+                                node.stores.level()::current),
                         node.environment);
         verification =
                 new Verification(
@@ -38,6 +47,30 @@ final class DataChecks {
                         node.leadership(),
                         node.tenant().guards().alarms(),
                         node.environment);
+        verification.includeTenants(this::ofTenants);
+    }
+
+    private ClusterHashes hashesOf(Tenant tenant) {
+        return new PeerHashes(
+                node.cluster(),
+                tenant.maintenance().hashes(),
+                node.consensus,
+                new PeerRequestSender(node.consensus, tenant.number()),
+                node.settings.proposals().timeoutMillis());
+    }
+
+    private synchronized List<Verification.Checks> ofTenants() {
+        Collection<Tenant> present = node.tenants().all();
+        tenants.keySet().retainAll(new HashSet<>(present));
+        return present.stream()
+                .map(
+                        tenant ->
+                                tenants.computeIfAbsent(
+                                        tenant,
+                                        added ->
+                                                verification
+                                                .new Checks(hashesOf(added), added::name)))
+                .toList();
     }
 
     /**

@@ -4,7 +4,6 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.StatusResponse;
-import io.metastore.apply.Applier;
 import io.metastore.engine.StateStorage;
 import io.metastore.member.Identity;
 import io.metastore.metrics.Meters;
@@ -16,9 +15,11 @@ import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MemberPublisher;
 import io.metastore.node.membership.MembershipController;
+import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.remote.RemoteRequests;
 import io.metastore.node.repair.AutoRepair;
 import io.metastore.node.replication.Leadership;
+import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.Proposals;
 import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.node.runtime.NodeEnvironment;
@@ -34,12 +35,12 @@ import io.metastore.node.traffic.Traffic;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
-import io.metastore.watch.WatchHub;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 
 /**
- * One member: the log, its part in the cluster, and the {@linkplain Tenant store} that the log
+ * One member: the log, its part in the cluster, and the {@linkplain Tenant tenants} that the log
  * drives. It has no logic of its own; it creates the parts, starts and stops them.
  */
 public final class Node implements AutoCloseable {
@@ -67,6 +68,7 @@ public final class Node implements AutoCloseable {
     private final MemberPublisher publisher;
     private final DirectoryFigures directories;
     private final Tenant tenant;
+    private final Tenants tenants;
     private final DataChecks checks;
 
     private final NodeServices services;
@@ -120,7 +122,12 @@ public final class Node implements AutoCloseable {
                         settings.consensus().directory(),
                         settings.stateDirectory(),
                         environment.wallMillis());
-        tenant = new Tenant(this, stores, replication.proposals());
+        tenant = new Tenant(this, stores);
+        tenants = new Tenants(this);
+        // The administrator may have watchers in each.
+        stores.auth()
+                .onChange(
+                        () -> tenants.all().forEach(other -> other.watches().permissionsChanged()));
         health().onRefusal(this::refuse);
         stores.alarms().onChange(this::alarmsChanged);
         checks = new DataChecks(this);
@@ -165,7 +172,8 @@ public final class Node implements AutoCloseable {
         repair().measure(meters);
         services.top().measure(meters);
         services.upgrades().measure(meters);
-        tenant.measure(meters);
+        tenants.measure(meters);
+        tenant.measure(tenants.sums.including(meters));
     }
 
     boolean isRecovering() {
@@ -185,6 +193,7 @@ public final class Node implements AutoCloseable {
         cluster.alarmsChanged(raised);
         if (cluster.isCorrupt()) {
             tenant.watches().endStreams(EtcdError.UNHEALTHY);
+            tenants.all().forEach(other -> other.watches().endStreams(EtcdError.UNHEALTHY));
         }
     }
 
@@ -195,11 +204,13 @@ public final class Node implements AutoCloseable {
      *     from that of the others and must not be served
      */
     public void start() {
+        tenants.open();
         consensus.start(replica(), peerRequestHandler());
         TaskScheduler timer = environment.timer();
         timer.every(REQUEST_TICK_MILLIS, replication.proposals()::tick);
         timer.every(REQUEST_TICK_MILLIS, messages::tick);
         tenant.start();
+        tenants.start();
         Alarms alarms = tenant.guards().alarms();
         membership.start(
                 publisher.published(), alarms::raised, id -> alarms.clear(id, AlarmType.CORRUPT));
@@ -209,11 +220,16 @@ public final class Node implements AutoCloseable {
     }
 
     private Replica replica() {
-        WatchHub watches = tenant.watches();
-        Applier applier = new Applier(stores.state(), tenant.headers, watches::isPrevKvWanted);
+        tenant.applier.includeTenants(tenants::applier);
         return new Replica(
                 stores,
-                new EntryApplier(stores, applier, replication.proposals(), watches, meter),
+                new EntryApplier(
+                                stores,
+                                tenant.applier,
+                                replication.proposals(),
+                                tenant.watches(),
+                                meter)
+                        .includingTenants(tenants::applied),
                 new StateSnapshots(
                         stores,
                         settings.values().whole("snapshot-count"),
@@ -221,12 +237,13 @@ public final class Node implements AutoCloseable {
                         stats,
                         environment),
                 new RoleTracker(
-                        replication.leadership(), replication.leaseClock(), stores.leases()),
+                        replication.leadership(), replication.leaseClock(), stores::clockMillis),
                 new StateReactions(
                         tenant.guards(),
                         tenant.maintenance().compaction(),
                         membership,
                         tenant.expirer(),
+                        tenants,
                         environment));
     }
 
@@ -235,10 +252,9 @@ public final class Node implements AutoCloseable {
                 this::progress,
                 replication.log(),
                 membership,
-                tenant.maintenance().hashes(),
+                this,
                 new RemoteRequests(tenant.maintenance().defragmentation(), membership.transfer()),
-                repair(),
-                services);
+                repair());
     }
 
     /** What this member says about itself to the others. */
@@ -260,7 +276,35 @@ public final class Node implements AutoCloseable {
         return ready;
     }
 
-    /** The store, with its services. */
+    /** What a service needs that is built on top of a node. */
+    public record Parts(
+            NodeSettings settings,
+            NodeEnvironment environment,
+            LinearizableReads reads,
+            PeerRequestSender peers,
+            LongSupplier appliedIndex) {}
+
+    public Parts parts() {
+        return new Parts(
+                settings,
+                environment,
+                replication.reads(),
+                new PeerRequestSender(consensus),
+                stores.engine()::appliedIndex);
+    }
+
+    /** The other tenants. */
+    public Tenants tenants() {
+        return tenants;
+    }
+
+    /** Ends the watches of all tenants, and takes no new ones. */
+    public void closeWatches() {
+        tenant.watches().close();
+        tenants.all().forEach(other -> other.watches().close());
+    }
+
+    /** The tenant "default", with its services. */
     public Tenant tenant() {
         return tenant;
     }
@@ -328,7 +372,7 @@ public final class Node implements AutoCloseable {
     public void close() {
         handOver();
         replication.proposals().stop();
-        tenant.watches().close();
+        closeWatches();
         consensus.close();
         environment.executors().close();
         stores.engine().close();

@@ -41,22 +41,11 @@ public record NodeServices(
                         node.stores.keys()::compactRevision,
                         tenant.maintenance());
         return new NodeServices(
-                node.membership().service(log.proposals(), log.reads(), tenant.headers),
-                new MaintenanceService(
-                        tenant.guards(),
-                        node.consensus,
-                        log.leadership(),
-                        node.cluster(),
-                        node.health(),
-                        tenant.headers),
-                new TopService(
-                        node.traffic,
-                        node.cluster(),
-                        peers,
-                        () -> log.leadership().leader().memberId(),
-                        new TopService.Timers(environment.timer(), environment.watchdog())),
+                tenant.member().cluster(),
+                tenant.member().maintenance(),
+                tenant.member().top(),
                 new RecentActivity(events, environment.background()),
-                new BackupReports(node.cluster(), peers, environment.nanoTime()),
+                tenant.member().backupReports(),
                 new RemoteMembers(
                         log.leadership(), peers, node.settings.proposals().timeoutMillis()),
                 upgrades);

@@ -2,7 +2,7 @@ package io.metastore.node;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import io.metastore.node.maintenance.HashService;
+import io.metastore.api.EtcdError;
 import io.metastore.node.membership.MembershipController;
 import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.remote.RemoteRequests;
@@ -14,6 +14,7 @@ import io.metastore.peer.RequestOutcome;
 import io.metastore.raft.PeerHandler;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -24,10 +25,9 @@ final class PeerRequestHandler implements PeerHandler {
     private final Supplier<ProgressResponse> progress;
     private final LeaderLog log;
     private final MembershipController membership;
-    private final HashService hashes;
+    private final Node node;
     private final RemoteRequests remote;
     private final AutoRepair repair;
-    private final NodeServices services;
 
     /**
      * @param progress returns what this member says about itself
@@ -36,17 +36,15 @@ final class PeerRequestHandler implements PeerHandler {
             Supplier<ProgressResponse> progress,
             LeaderLog log,
             MembershipController membership,
-            HashService hashes,
+            Node node,
             RemoteRequests remote,
-            AutoRepair repair,
-            NodeServices services) {
+            AutoRepair repair) {
         this.progress = progress;
         this.log = log;
         this.membership = membership;
-        this.hashes = hashes;
+        this.node = node;
         this.remote = remote;
         this.repair = repair;
-        this.services = services;
     }
 
     @Override
@@ -68,6 +66,7 @@ final class PeerRequestHandler implements PeerHandler {
     }
 
     private CompletionStage<? extends Message> answer(PeerRequest request) {
+
         return switch (request.getRequestCase()) {
             case PROGRESS -> CompletableFuture.completedStage(progress.get());
             case CLUSTER -> CompletableFuture.completedStage(membership.describeCluster());
@@ -76,7 +75,11 @@ final class PeerRequestHandler implements PeerHandler {
                     membership.raftMembership(request.getRaftMembership().getMemberId());
             case PROMOTION_CHECK ->
                     membership.checkPromotion(request.getPromotionCheck().getMemberId());
-            case HISTORY_HASH -> hashes.answer(request.getHistoryHash());
+            case HISTORY_HASH ->
+                    inTenant(
+                            request,
+                            tenant ->
+                                    tenant.maintenance().hashes().answer(request.getHistoryHash()));
             case DEFRAGMENTATION -> remote.defragment();
             case LEADERSHIP_TRANSFER ->
                     remote.moveLeader(request.getLeadershipTransfer().getTargetId());
@@ -85,10 +88,28 @@ final class PeerRequestHandler implements PeerHandler {
                 yield CompletableFuture.completedStage(RequestOutcome.getDefaultInstance());
             }
             case REPAIR -> repair.answer(request.getRepair());
-            case TOP -> services.top().measure(request.getTop());
-            case BACKUPS -> CompletableFuture.completedStage(services.backupReports().own());
+            case TOP ->
+                    inTenant(request, tenant -> tenant.member().top().measure(request.getTop()));
+            case BACKUPS ->
+                    inTenant(
+                            request,
+                            tenant ->
+                                    CompletableFuture.completedStage(
+                                            tenant.member().backupReports().own()));
+            case TENANT_LOADS -> CompletableFuture.completedStage(node.tenants().loads());
             case REQUEST_NOT_SET -> unknown();
         };
+    }
+
+    private <T> CompletionStage<T> inTenant(
+            PeerRequest request, Function<Tenant, CompletionStage<T>> work) {
+        Tenant tenant =
+                request.getTenant() == 0
+                        ? node.tenant()
+                        : node.tenants().present().numbered(request.getTenant());
+        return tenant == null
+                ? CompletableFuture.failedStage(EtcdError.TENANT_GONE.exception())
+                : work.apply(tenant);
     }
 
     private static CompletionStage<Message> unknown() {

@@ -43,7 +43,7 @@ record Replication(
         Leadership leadership =
                 new Leadership(
                         environment.nanoTime(), settings.consensus().electionTimeoutMillis());
-        LeaseClock clock = new LeaseClock(environment.nanoTime(), stores.leases().clockMillis());
+        LeaseClock clock = new LeaseClock(environment.nanoTime(), stores.clockMillis());
         DiskSpace disk =
                 DataDisks.spaceFor(
                         List.of(settings.consensus().directory(), settings.stateDirectory()),

@@ -10,6 +10,7 @@ public final class SettingsChange {
         node.tenant().maintenance().compaction().setAutomatic(settings.compaction().automatic());
         node.cluster().setLeaderPriority(settings.placement().leaderPriority());
         node.tenant().watches().setLimits(settings.watches());
+        node.tenants().change(settings);
         node.proposals().setWaitingMax(settings.proposals().queuedCommandsMax());
         node.tenant()
                 .authentication()

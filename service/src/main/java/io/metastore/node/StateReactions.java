@@ -13,6 +13,7 @@ final class StateReactions implements Replica.Listener {
     private final Compaction compaction;
     private final MembershipController membership;
     private final LeaseExpirer leases;
+    private final Tenants tenants;
     private final NodeEnvironment environment;
 
     StateReactions(
@@ -20,11 +21,13 @@ final class StateReactions implements Replica.Listener {
             Compaction compaction,
             MembershipController membership,
             LeaseExpirer leases,
+            Tenants tenants,
             NodeEnvironment environment) {
         this.space = space;
         this.compaction = compaction;
         this.membership = membership;
         this.leases = leases;
+        this.tenants = tenants;
         this.environment = environment;
     }
 
@@ -47,6 +50,7 @@ final class StateReactions implements Replica.Listener {
     public void stateReplaced() {
         membership.membersChanged();
         compaction.wake();
+        tenants.stateReplaced();
     }
 
     @Override

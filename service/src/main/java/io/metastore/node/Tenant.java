@@ -1,6 +1,10 @@
 package io.metastore.node;
 
+import io.metastore.api.TenantNames;
 import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.tenant.TenantLimits;
+import io.metastore.apply.Applier;
+import io.metastore.command.TenantRecord;
 import io.metastore.metrics.Buckets;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.AuditTrail;
@@ -8,6 +12,7 @@ import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.LeaseLookup;
 import io.metastore.node.access.MemberGate;
+import io.metastore.node.access.Pacing;
 import io.metastore.node.admission.Alarms;
 import io.metastore.node.admission.SpaceGuards;
 import io.metastore.node.auth.Authentication;
@@ -27,6 +32,8 @@ import io.metastore.node.lease.LeaseGrants;
 import io.metastore.node.lease.LeasePages;
 import io.metastore.node.lease.LeaseReader;
 import io.metastore.node.lease.LeaseService;
+import io.metastore.node.limits.TenantCounts;
+import io.metastore.node.limits.TenantProposer;
 import io.metastore.node.lock.ElectionService;
 import io.metastore.node.lock.LockEnvironment;
 import io.metastore.node.lock.LockPages;
@@ -50,27 +57,37 @@ import io.metastore.node.standby.StandbyStatus;
 import io.metastore.node.state.StateSnapshots;
 import io.metastore.node.state.Stores;
 import io.metastore.node.top.SpaceService;
+import io.metastore.node.traffic.Traffic;
 import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One store: its keys, leases, watchers, users and quota, and the services over them. All that
- * stores can share belongs to the {@link Node}. Each service exists once, because some of them
- * count and limit requests. Any thread.
+ * One tenant: its keys, leases, watchers, users and quota, and the services over them. All that
+ * tenants share belongs to the {@link Node}. Each service exists once, because some of them count
+ * and limit requests. Any thread.
  */
 public final class Tenant {
     /** How often the leader looks for expired leases, and the watch hub for due reports. */
-    private static final long LEASE_TICK_MILLIS = 250;
+    static final long LEASE_TICK_MILLIS = 250;
 
     final MemberGate gate;
     final Headers headers;
+    final Stores stores;
+    final Applier applier;
+    final Traffic traffic;
+
+    /** What only a tenant besides "default" has. */
+    final @Nullable TenantScope scope;
 
     private final Node node;
     private final NodeSettings settings;
     private final NodeEnvironment environment;
-    private final Stores stores;
+
     private final Proposer proposer;
     private final LinearizableReads reads;
     private final SpaceGuards guards;
@@ -92,35 +109,73 @@ public final class Tenant {
     private final LockPages lockPages;
     private final CompactionService compactions;
     private final StandbyService standby;
+    private final MemberServices member;
 
-    Tenant(Node node, Stores stores, Proposer proposer) {
+    /** The tenant "default". */
+    Tenant(Node node, Stores stores) {
+        this(node, stores, null);
+    }
+
+    /**
+     * @param scope null for "default"
+     */
+    Tenant(Node node, Stores stores, @Nullable TenantScope scope) {
         this.node = node;
         this.stores = stores;
-        this.proposer = proposer;
+        this.scope = scope;
         settings = node.settings;
-        environment = node.environment;
+        environment = scope == null ? node.environment : scope.environment();
+        proposer = scope == null ? node.proposals() : scope.proposer(stores);
+        traffic = scope == null ? node.traffic : new Traffic(node.traffic, this::name);
         Replication log = node.replication;
         reads = log.reads();
-        headers = new Headers(settings.identity(), log.leadership(), stores.keys()::revision);
+        headers =
+                new Headers(
+                        clusterId(),
+                        settings.identity().memberId(),
+                        log.leadership(),
+                        stores.keys()::revision);
         gate =
-                new MemberGate(
-                        node::isRecovering,
-                        node.cluster()::isRestrictedLearner,
-                        node.cluster()::isCorrupt,
-                        stores.standby()::committed);
+                scope == null
+                        ? new MemberGate(
+                                node::isRecovering,
+                                node.cluster()::isRestrictedLearner,
+                                node.cluster()::isCorrupt,
+                                stores.standby()::committed)
+                        : node.tenant().gate.ofTenant(stores.standby()::committed);
         var alarms =
                 new Alarms(
                         stores.alarms(),
                         proposer,
                         environment.timer(),
                         settings.identity().memberId());
-        guards = new SpaceGuards(settings.space(), stores, alarms, log.disk(), log.leaderDisk());
-        lockWaiters = new Waiters(settings.count("max-lock-waiters"));
+        guards =
+                scope == null
+                        ? new SpaceGuards(
+                                settings.space(), stores, alarms, log.disk(), log.leaderDisk())
+                        : new SpaceGuards(
+                                node.tenant().guards,
+                                scope.limits().getQuotaBytes(),
+                                stores,
+                                alarms);
+        IntSupplier waitersMax = settings.count("max-lock-waiters");
+        lockWaiters =
+                new Waiters(
+                        scope == null
+                                ? waitersMax
+                                : () -> Math.max(1, waitersMax.getAsInt() / TenantProposer.SHARES));
         watches = createWatchHub();
+        applier = new Applier(stores.state(), headers, watches::isPrevKvWanted);
         stores.auth().onChange(watches::permissionsChanged);
         authentication =
                 new Authentication(
-                        settings.auth(), stores.auth(), reads, proposer, headers, environment);
+                        settings.auth(),
+                        stores.auth(),
+                        reads,
+                        proposer,
+                        headers,
+                        environment,
+                        scope == null ? "" : Long.toHexString(clusterId()));
         maintenance = createMaintenance();
         expirer =
                 new LeaseExpirer(
@@ -152,6 +207,7 @@ public final class Tenant {
         lockPages = new LockPages(reader, stores.engine());
         compactions = maintenance.compaction().service(guards.admission(), proposer);
         standby = createStandby();
+        member = MemberServices.of(node, this, environment);
     }
 
     /** In a standby, the primary decides when leases end and what is compacted. */
@@ -171,7 +227,7 @@ public final class Tenant {
     private Maintenance createMaintenance() {
         var compaction =
                 new Compaction(
-                        settings.compaction(),
+                        scope == null ? settings.compaction() : scope.compaction(),
                         stores.keys(),
                         this::isLedFromHere,
                         proposer,
@@ -193,18 +249,24 @@ public final class Tenant {
                         // A client that has its response may rely on the space that there is now.
                         durations.andThen(nanos -> guards.refreshStateSize())),
                 new HashService(stores.keys().hasher(), headers, node.guard, environment),
-                new BackupService(
-                        stores.engine(),
-                        settings.values().count("max-concurrent-snapshots"),
-                        environment.executors().backups(),
-                        StateSnapshots.durations(environment.meters()),
-                        environment.nanoTime()),
+                createBackups(),
                 new RevisionTimes(stores.keys()::revision, environment.nanoTime()),
                 new QuotaWarning(
                         stores.engine(),
                         guards::quotaBytes,
                         compaction::removedVersions,
                         environment));
+    }
+
+    private BackupService createBackups() {
+        var backups =
+                new BackupService(
+                        stores.engine(),
+                        scope == null ? settings.values().count("max-concurrent-snapshots") : 1,
+                        environment.executors().backups(),
+                        StateSnapshots.durations(environment.meters()),
+                        environment.nanoTime());
+        return scope == null ? backups : backups.within(scope.backups);
     }
 
     private Callers createCallers() {
@@ -214,11 +276,11 @@ public final class Tenant {
                         stores.auth()::state,
                         LeaseLookup.of(stores.engine(), environment.executors().workers()),
                         reads::linearizable,
-                        node.traffic);
+                        traffic,
+                        scope == null ? Pacing.NONE : scope.pacing(stores.engine()));
+        var trail = new AuditTrail(environment.events().auditLog(), environment.wallMillis());
         return new Callers(
-                rules,
-                authentication.signIn(),
-                new AuditTrail(environment.events().auditLog(), environment.wallMillis()));
+                rules, authentication.signIn(), scope == null ? trail : trail.ofTenant(this::name));
     }
 
     private KvService createKv() {
@@ -248,14 +310,14 @@ public final class Tenant {
                 proposer,
                 reads,
                 guards.admission(),
-                settings.count("max-leases"));
+                scope == null ? settings.count("max-leases") : () -> (int) limits().getLeases());
     }
 
     private StandbyService createStandby() {
         var status =
                 new StandbyStatus(
                         stores,
-                        settings.identity().clusterId(),
+                        clusterId(),
                         settings.proposals().requestBytesMax(),
                         environment.wallMillis());
         status.logTo(environment.events(), node::isRecovering);
@@ -265,8 +327,11 @@ public final class Tenant {
 
     void measure(Meters meters) {
         stores.measure(meters);
-        gate.measure(meters);
-        guards.measure(meters);
+        if (isDefault()) {
+            gate.measure(meters);
+            guards.measure(meters);
+            standby.status().measure(meters);
+        }
         watches.stats().measure(meters);
         lockWaiters.measure(meters);
         authentication.measure(meters);
@@ -274,10 +339,9 @@ public final class Tenant {
         repeatableWrites.measure(meters);
         browsing.measure(meters);
         leases.measure(meters);
-        standby.status().measure(meters);
     }
 
-    /** Begins the periodic work. */
+    /** Begins the periodic work of "default". {@link Tenants} does that of the others. */
     void start() {
         TaskScheduler timer = environment.timer();
         timer.every(LEASE_TICK_MILLIS, expirer::tick);
@@ -288,6 +352,56 @@ public final class Tenant {
 
     LeaseExpirer expirer() {
         return expirer;
+    }
+
+    public boolean isDefault() {
+        return scope == null;
+    }
+
+    /** The record in the register; an empty one for "default". */
+    public TenantRecord record() {
+        return scope == null ? TenantRecord.getDefaultInstance() : scope.record();
+    }
+
+    public String name() {
+        return scope == null ? TenantNames.DEFAULT : scope.record().getName();
+    }
+
+    /** 0 for "default". */
+    public int number() {
+        return record().getNumber();
+    }
+
+    /** Not for "default". */
+    public TenantLimits limits() {
+        return record().getLimits();
+    }
+
+    /** Not for "default". */
+    public TenantCounts counts() {
+        return Objects.requireNonNull(scope).counts;
+    }
+
+    /**
+     * The requests, watchers, leases and connections that a limit has refused. Not for "default".
+     */
+    public long refusals() {
+        return counts().refusals() + watches.stats().refusals() + leases.refusals();
+    }
+
+    /** The ID in the headers of its responses. */
+    public long clusterId() {
+        return settings.identity().clusterId() ^ record().getIdSeed();
+    }
+
+    /** Whether its clients must sign in. */
+    public boolean hasAuthentication() {
+        return stores.auth().state().isEnabled();
+    }
+
+    /** What it sees of the members. */
+    public MemberServices member() {
+        return member;
     }
 
     public long revision() {

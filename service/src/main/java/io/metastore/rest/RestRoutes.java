@@ -1,9 +1,12 @@
 package io.metastore.rest;
 
+import io.metastore.api.EtcdError;
 import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
+import io.metastore.node.Tenant;
 import io.metastore.node.access.Callers;
 import io.metastore.node.kv.KvService;
+import io.metastore.node.limits.TenantProposer;
 import io.metastore.rest.access.AuthenticationResource;
 import io.metastore.rest.access.RoleResource;
 import io.metastore.rest.access.UserResource;
@@ -16,10 +19,14 @@ import io.metastore.rest.cluster.MemberResource;
 import io.metastore.rest.cluster.RecentResource;
 import io.metastore.rest.cluster.SettingsResource;
 import io.metastore.rest.cluster.StatusResource;
+import io.metastore.rest.cluster.TenantResource;
 import io.metastore.rest.cluster.TopResource;
 import io.metastore.rest.debug.DebugEndpoints;
 import io.metastore.rest.events.EventEndpoints;
 import io.metastore.rest.events.EventLimits;
+import io.metastore.rest.exchange.Exchange;
+import io.metastore.rest.exchange.Failed;
+import io.metastore.rest.exchange.Target;
 import io.metastore.rest.key.KeyEndpoints;
 import io.metastore.rest.key.KeyOperations;
 import io.metastore.rest.lease.LeaseEndpoints;
@@ -33,15 +40,21 @@ import io.metastore.rest.resource.Resources;
 import io.metastore.rest.routing.BrowserRules;
 import io.metastore.rest.routing.RequestObserver;
 import io.metastore.rest.routing.RestHandler;
+import io.metastore.rest.routing.RestHandler.Scope;
 import io.metastore.rest.routing.RestSettings;
 import io.metastore.rest.routing.Route;
 import io.metastore.rest.routing.RouteTable;
 import io.metastore.rest.session.SessionResource;
 import io.metastore.rest.store.StoreEndpoints;
 import io.metastore.rest.txn.TxnEndpoints;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 
 /** All paths of the REST interface. */
 public final class RestRoutes {
@@ -57,8 +70,23 @@ public final class RestRoutes {
                     SessionResource.class,
                     SettingsResource.class,
                     StatusResource.class,
+                    TenantResource.class,
                     TopResource.class,
                     UserResource.class);
+
+    /** They are the same for all tenants, because a resource asks its call for the tenant. */
+    private static final List<Route> RESOURCE_ROUTES =
+            RESOURCES.stream().flatMap(resource -> ResourceRoutes.of(resource).stream()).toList();
+
+    private static final Set<Route> RESOURCE_SET = Set.copyOf(RESOURCE_ROUTES);
+
+    /**
+     * The resources that a tenant has. The others are only for the administrator, and concern the
+     * cluster.
+     */
+    private static final Pattern OF_TENANTS =
+            Pattern.compile(
+                    "/api/v1/(alarms|authentication|compaction|recent/backups|roles|session|status|top|users)(/.*)?");
 
     private static final int OK = 200;
 
@@ -66,7 +94,10 @@ public final class RestRoutes {
             List.of("/kv", "/api/v1", "/store", "/status", "/problems", "/q/openapi");
 
     private final Node node;
+    private final Tenant tenant;
     private final Callers callers;
+    private final Function<Route, Scope> scopes;
+    private final BrowserRules browsers;
     private final List<RequestObserver> observers;
     private final RestSettings settings;
     private final MessageWork largeWork;
@@ -83,16 +114,80 @@ public final class RestRoutes {
             List<RequestObserver> observers,
             RestSettings settings,
             MessageWork largeWork) {
+        var scope = new Scope(node.tenant(), callers);
         this.largeWork = largeWork;
         this.node = node;
+        this.tenant = node.tenant();
         this.callers = callers;
+        this.scopes = route -> scope;
+        this.browsers = new BrowserRules(settings.corsOrigins(), settings.hosts());
         this.observers = List.copyOf(observers);
         this.settings = settings;
     }
 
+    private RestRoutes(RestRoutes cluster, Scope own, boolean entered) {
+        node = cluster.node;
+        tenant = own.tenant();
+        callers = own.callers();
+        observers = cluster.observers;
+        largeWork = cluster.largeWork;
+        RestSettings member = cluster.settings;
+        settings =
+                new RestSettings(
+                        member.corsOrigins(),
+                        member.hosts(),
+                        entered
+                                ? member.certificateUsers()
+                                : tenant.record().getAuthoritiesCount() > 0,
+                        member.requestBytesMax(),
+                        () ->
+                                Math.max(
+                                        1,
+                                        member.eventStreamsMax().getAsInt()
+                                                / TenantProposer.SHARES),
+                        member.storeAtRoot());
+        browsers =
+                entered
+                        ? cluster.browsers
+                        : new BrowserRules(member.corsOrigins(), Set.of()).withAnyHost();
+        scopes =
+                route -> {
+                    if (isOfTenants(route)) {
+                        return own;
+                    }
+                    if (!entered) {
+                        throw EtcdError.NOT_FOR_TENANTS.exception();
+                    }
+                    return cluster.scopes.apply(route);
+                };
+    }
+
+    /**
+     * The same paths for another tenant.
+     *
+     * @param entered whether they are for the administrator, and not for the tenant's own clients
+     */
+    public RestRoutes ofTenant(Tenant other, Callers itsCallers, boolean entered) {
+        return new RestRoutes(this, new Scope(other, itsCallers), entered);
+    }
+
+    /** A POST to the store adds a member. */
+    private static boolean isOfTenants(Route route) {
+        return RESOURCE_SET.contains(route)
+                ? OF_TENANTS.matcher(route.template()).matches()
+                : !(route.method().equals(HttpMethod.POST) && route.template().endsWith("/{key}"));
+    }
+
+    /** Answers a request that no route has seen. */
+    public void refuse(RoutingContext routing, Throwable failure) {
+        var exchange =
+                new Exchange(routing, Target.of(routing.request().uri()), () -> 0, largeWork);
+        Failed.of(exchange, failure).send(exchange);
+    }
+
     /** Answers at the paths of the interface, and passes other requests on. */
     public RestHandler paths() {
-        return handler(table(node, settings));
+        return handler(table(node, tenant, settings));
     }
 
     /** Answers at the paths for thread dumps and recordings, and passes other requests on. */
@@ -108,8 +203,8 @@ public final class RestRoutes {
     private RestHandler handler(RouteTable routes) {
         return new RestHandler(
                 routes,
-                new BrowserRules(settings.corsOrigins(), settings.hosts()),
-                callers,
+                browsers,
+                scopes,
                 observers,
                 new RestHandler.MemberFacts(
                         settings.requestBytesMax(),
@@ -121,42 +216,44 @@ public final class RestRoutes {
     /** A recovering member does not know the revision of the store, and says 0. */
     private LongSupplier revision() {
 
-        return () -> callers.gate().isRecovering() ? 0 : node.tenant().revision();
+        return () -> callers.gate().isRecovering() ? 0 : tenant.revision();
     }
 
     static RouteTable table(Node node, RestSettings settings) {
+        return table(node, node.tenant(), settings);
+    }
+
+    private static RouteTable table(Node node, Tenant tenant, RestSettings settings) {
         List<Route> routes = new ArrayList<>();
-        routes.addAll(keys(node));
-        KvService kv = node.tenant().kv();
-        TxnEndpoints txns = new TxnEndpoints(kv, node.tenant().repeatableWrites());
+        routes.addAll(keys(node, tenant));
+        KvService kv = tenant.kv();
+        TxnEndpoints txns = new TxnEndpoints(kv, tenant.repeatableWrites());
         routes.add(Route.post("/api/v1/batch", txns::batch, "encoding"));
         routes.add(Route.post("/api/v1/txn", txns::txn, "encoding"));
         EventEndpoints events =
-                new EventEndpoints(
-                        node.tenant().watches(), EventLimits.of(settings.eventStreamsMax()));
+                new EventEndpoints(tenant.watches(), EventLimits.of(settings.eventStreamsMax()));
         routes.add(Route.get("/api/v1/watch", events::get).taking(KeyParameters.WATCH));
         routes.add(Route.post("/api/v1/watch", events::post));
-        LeaseEndpoints leases =
-                new LeaseEndpoints(node.tenant().leases(), node.tenant().leasePages());
+        LeaseEndpoints leases = new LeaseEndpoints(tenant.leases(), tenant.leasePages());
         routes.add(Route.get("/api/v1/leases", leases::list, "limit", "continue", "keys"));
         routes.add(Route.post("/api/v1/leases", leases::grant));
         routes.add(Route.get("/api/v1/leases/{id}", leases::get, "keys"));
         routes.add(Route.delete("/api/v1/leases/{id}", leases::revoke));
         routes.add(Route.post("/api/v1/leases/{id}/keepalive", leases::keepAlive));
-        LockEndpoints locks = new LockEndpoints(node.tenant().locks(), node.tenant().lockPages());
+        LockEndpoints locks = new LockEndpoints(tenant.locks(), tenant.lockPages());
         routes.add(Route.get("/api/v1/locks", locks::list, "name", "name64", "limit", "continue"));
         routes.add(Route.post("/api/v1/locks", locks::lock));
         routes.add(Route.delete("/api/v1/locks/{key}", locks::unlock));
-        routes.addAll(BrowseRoutes.of(node.tenant().browsing()));
-        new TimeEndpoints(node.tenant().times()).addTo(routes);
-        RESOURCES.forEach(resource -> routes.addAll(ResourceRoutes.of(resource)));
+        routes.addAll(BrowseRoutes.of(tenant.browsing()));
+        new TimeEndpoints(tenant.times()).addTo(routes);
+        routes.addAll(RESOURCE_ROUTES);
         StatusResource status = new StatusResource(node);
         routes.add(
                 Route.get("/status", call -> Resources.reply(OK, status.getEnvelopedStatus(call))));
         routes.add(
                 Route.get(
                         "/api/v1/backup",
-                        call -> BackupReply.get(node.tenant().maintenance().backups(), call)));
+                        call -> BackupReply.get(tenant.maintenance().backups(), call)));
         routes.add(Route.get("/problems", ProblemPages::list).opened());
         routes.add(Route.get("/problems/{code}", ProblemPages::get).opened());
         routes.add(Route.get("/q/openapi", OpenApi::get, "format").opened());
@@ -171,15 +268,15 @@ public final class RestRoutes {
         List<Route> routes = new ArrayList<>();
         routes.add(Route.get("/", RootDocument::get).opened());
         if (settings.storeAtRoot()) {
-            routes.addAll(store("/{key}", node));
+            routes.addAll(store("/{key}", node, tenant));
         }
         return new RouteTable(List.of(""), routes);
     }
 
-    private static List<Route> store(String path, Node node) {
-        KeyEndpoints keys = keyEndpoints(node, false);
+    private static List<Route> store(String path, Node node, Tenant tenant) {
+        KeyEndpoints keys = keyEndpoints(tenant, false);
         StoreEndpoints store =
-                new StoreEndpoints(keys, new MemberResource(node), node.services().cluster());
+                new StoreEndpoints(keys, new MemberResource(node), tenant.member().cluster());
         return List.of(
                 Route.get(path, keys::get).taking(KeyParameters.READ),
                 Route.put(path, keys::put).taking(KeyParameters.PUT),
@@ -187,22 +284,20 @@ public final class RestRoutes {
                 Route.delete(path, store::delete).taking(KeyParameters.DELETE_STORE));
     }
 
-    private static KeyEndpoints keyEndpoints(Node node, boolean json) {
+    private static KeyEndpoints keyEndpoints(Tenant tenant, boolean json) {
         return new KeyEndpoints(
-                new KeyOperations(node.tenant().kv(), node.tenant().leases()),
-                node.tenant().watches(),
-                json);
+                new KeyOperations(tenant.kv(), tenant.leases()), tenant.watches(), json);
     }
 
     /** A single key stands behind the path, or in a parameter; without one, the path is a list. */
-    private static List<Route> keys(Node node) {
-        KeyEndpoints raw = keyEndpoints(node, false);
-        KeyEndpoints json = keyEndpoints(node, true);
-        ListEndpoints lists = new ListEndpoints(node.tenant().browsing(), node.tenant().kv());
+    private static List<Route> keys(Node node, Tenant tenant) {
+        KeyEndpoints raw = keyEndpoints(tenant, false);
+        KeyEndpoints json = keyEndpoints(tenant, true);
+        ListEndpoints lists = new ListEndpoints(tenant.browsing(), tenant.kv());
         List<Route> routes = new ArrayList<>();
         routes.addAll(keys("/kv/{key}", raw));
         routes.addAll(keys("/api/v1/keys/{key}", json));
-        routes.addAll(store("/store/{key}", node));
+        routes.addAll(store("/store/{key}", node, tenant));
         routes.addAll(collection("/kv", raw, lists));
         routes.addAll(collection("/api/v1/keys", json, lists));
         return routes;

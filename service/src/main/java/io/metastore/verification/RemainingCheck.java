@@ -5,6 +5,7 @@ import io.metastore.mvcc.hash.StoreHash;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /**
  * Compares all members but one, before that one is replaced. The new member copies the leader, so a
@@ -19,6 +20,8 @@ public final class RemainingCheck {
         /** A member has no comparable hash. */
         UNKNOWN
     }
+
+    private static final int ATTEMPTS = 5;
 
     private final ClusterHashes hashes;
 
@@ -45,6 +48,37 @@ public final class RemainingCheck {
                                                                 all == Result.UNKNOWN
                                                                         ? first
                                                                         : all));
+    }
+
+    /**
+     * The same for several tenants, one after the other until one is not equal.
+     *
+     * @param executor begins each of them
+     */
+    public static CompletionStage<Result> ofAll(
+            List<ClusterHashes> tenants, long memberId, boolean urgent, Executor executor) {
+        CompletionStage<Result> all = new RemainingCheck(tenants.get(0)).without(memberId, urgent);
+        for (ClusterHashes tenant : tenants.subList(1, tenants.size())) {
+            all =
+                    all.thenComposeAsync(
+                            before ->
+                                    before == Result.EQUAL
+                                            ? new RemainingCheck(tenant)
+                                                    .patiently(memberId, urgent, ATTEMPTS)
+                                            : CompletableFuture.completedStage(before),
+                            executor);
+        }
+        return all;
+    }
+
+    /** Among many busy tenants, a member is always behind in one for a moment. */
+    private CompletionStage<Result> patiently(long memberId, boolean urgent, int attempts) {
+        return without(memberId, urgent)
+                .thenCompose(
+                        result ->
+                                result == Result.UNKNOWN && attempts > 1
+                                        ? patiently(memberId, urgent, attempts - 1)
+                                        : CompletableFuture.completedStage(result));
     }
 
     private CompletionStage<Result> ofAllData(long leftOut) {

@@ -70,6 +70,22 @@ public record WatchLimits(
                 600_000_000_000L);
     }
 
+    /** The same with another number of watchers. */
+    public WatchLimits withWatchersMax(long max) {
+        return new WatchLimits(
+                max,
+                watchersPerStreamMax,
+                bufferedResponsesMax,
+                bufferedBytesMax,
+                responseBytesMax,
+                catchUpRevisionsMax,
+                catchUpBytesMax,
+                catchUpWatchersMax,
+                fragmentBytesMax,
+                controlResponsesMax,
+                progressIntervalNanos);
+    }
+
     private static long watchersMax(long heapBytes) {
         return WATCHERS_MIN + heapBytes / HEAP_BYTES_PER_WATCHER;
     }

@@ -319,7 +319,7 @@ public final class WatchStream {
             hub.compacted(compactRevision);
         } else if (error == EtcdError.ANSWER_TOO_LARGE) {
             onTooLarge(catchUp);
-        } else if (cause instanceof RejectedExecutionException) {
+        } else if (cause instanceof RejectedExecutionException || error == EtcdError.TENANT_GONE) {
             fail(EtcdError.STOPPED);
         } else if (error != EtcdError.TOO_MANY_REQUESTS) {
             fail(error == null || error == EtcdError.COMPACTED ? EtcdError.CORRUPT : error);

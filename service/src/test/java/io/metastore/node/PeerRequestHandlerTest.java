@@ -38,7 +38,6 @@ final class PeerRequestHandlerTest {
                             member.environment.environment()),
                     null,
                     null,
-                    null,
                     null);
 
     @Test

@@ -114,7 +114,7 @@ public final class ReplicaFixture {
                                 consensus,
                                 stats,
                                 environment.environment()),
-                        new RoleTracker(leadership, clock, leases),
+                        new RoleTracker(leadership, clock, leases::clockMillis),
                         new Told());
     }
 

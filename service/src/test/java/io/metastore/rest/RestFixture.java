@@ -80,7 +80,7 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
                 new RestHandler(
                         new RouteTable(List.of(route.template()), List.of(route)),
                         new BrowserRules(Set.of(), Set.of()),
-                        node.tenant().callers(),
+                        any -> new RestHandler.Scope(node.tenant(), node.tenant().callers()),
                         List.of(),
                         new RestHandler.MemberFacts(1, false, () -> 1, WORK));
         return new HttpFixture(router -> router.route().handler(handler));

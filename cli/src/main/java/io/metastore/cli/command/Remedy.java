@@ -4,6 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.tool.connection.Connection;
+import io.metastore.cli.tool.connection.TenantCalls;
 import java.util.Optional;
 
 /**
@@ -31,7 +32,11 @@ public final class Remedy {
             case UNAVAILABLE ->
                     RpcErrors.isOfMember(request) ? Optional.empty() : whySilent(arguments);
             // This is how addresses that serve only HTTP refuse gRPC.
-            case UNIMPLEMENTED -> whySilent(arguments);
+            case UNIMPLEMENTED ->
+                    String.valueOf(request.getStatus().getDescription())
+                                    .startsWith(TenantCalls.UNKNOWN)
+                            ? Optional.of("--tenant: " + TenantCalls.NO_TENANTS)
+                            : whySilent(arguments);
             case INVALID_ARGUMENT ->
                     RpcErrors.message(request).equals(EtcdError.USER_EMPTY.message())
                             ? Optional.of(SIGN_IN)

@@ -1,10 +1,14 @@
 package io.metastore.cli.etcdctl;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.tool.connection.TenantCalls;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.URLEncoder;
 import java.util.Locale;
 
 /** Opens the web console of a member. */
@@ -22,6 +26,8 @@ final class ConsoleCommand {
 
     private static int run(Invocation call) {
         String address = call.endpoints().get(0) + "/console/";
+        String tenant = TenantCalls.named(call.arguments(), "tenant");
+        address += tenant.isEmpty() ? "" : "?tenant=" + URLEncoder.encode(tenant, UTF_8);
         call.terminal().print(address + "\n");
         if (call.terminal().interaction().answers()) {
             open(call, address);

@@ -235,7 +235,7 @@ public final class Etcdctl {
         List<String> others =
                 call.isEtcdctl()
                         ? List.of()
-                        : List.of("server", "backup", "standby", "cert", "bench");
+                        : List.of("server", "backup", "standby", "tenant", "cert", "bench");
         Completion completion = new Completion(program, others);
         terminal.print(
                 switch (shell) {

@@ -364,4 +364,12 @@ public final class Arguments {
         }
         return words();
     }
+
+    /** A copy in which neither the command line nor a variable gives a flag. */
+    public Arguments without(String flag) {
+        Arguments copy = with(flag, "");
+        copy.values.remove(flag);
+        copy.defaults.remove(flag);
+        return copy;
+    }
 }

@@ -22,6 +22,11 @@ public final class BackupFlags {
                             "s3-force-path-style",
                             "Put the bucket name in the URL path instead of the host name (default: only with --s3-endpoint)."));
 
+    /** For commands without a connection, whose flags have another one of this name. */
+    public static final Flag TENANT =
+            Flag.text("tenant", "Read the part of a cluster's backup that belongs to this tenant.")
+                    .ofEtcdctl();
+
     public static final Flag WORK_DIR =
             Flag.text(
                     "work-dir",

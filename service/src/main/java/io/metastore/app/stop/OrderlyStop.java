@@ -48,7 +48,7 @@ public final class OrderlyStop {
         clients.stopListening();
         node.handOver();
         CompletableFuture<Void> left = clients.dismiss(millisMax).toCompletableFuture();
-        node.tenant().watches().close();
+        node.closeWatches();
         calls.endEndless();
         try {
             left.get(millisMax, TimeUnit.MILLISECONDS);

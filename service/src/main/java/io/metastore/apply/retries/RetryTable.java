@@ -8,6 +8,7 @@ import io.metastore.command.IdentifiedAnswer.Outcome;
 import io.metastore.command.RememberedRequest;
 import io.metastore.command.RequestIdentity;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.TenantView;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,9 @@ public final class RetryTable {
 
     /** The maximum number of remembered requests. */
     public static final int REQUESTS_MAX = 100_000;
+
+    /** They are in memory, and do not count for the quota of a tenant. */
+    private static final int TENANT_REQUESTS_MAX = 10_000;
 
     /** The maximum size of all remembered requests. */
     static final long BYTES_MAX = 32 << 20;
@@ -44,7 +48,12 @@ public final class RetryTable {
         this(batch, clockMillis, REQUESTS_MAX);
     }
 
-    RetryTable(WriteBatch batch, long clockMillis, int requestsMax) {
+    /** The maximum number of remembered requests in the tenant "default", or in another one. */
+    public static int requestsMax(boolean ofDefault) {
+        return ofDefault ? REQUESTS_MAX : TENANT_REQUESTS_MAX;
+    }
+
+    public RetryTable(WriteBatch batch, long clockMillis, int requestsMax) {
         this.batch = batch;
         this.clockMillis = clockMillis;
         this.requestsMax = requestsMax;
@@ -74,7 +83,7 @@ public final class RetryTable {
      * early, but at least 1; otherwise 0.
      */
     public static long shortenedSeconds(View view, long clockMillis) {
-        return shortenedSeconds(view, clockMillis, REQUESTS_MAX);
+        return shortenedSeconds(view, clockMillis, requestsMax(!(view instanceof TenantView)));
     }
 
     static long shortenedSeconds(View view, long clockMillis, int requestsMax) {

@@ -17,6 +17,7 @@ import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.LongConsumer;
 
 /** Loads a snapshot of the source into the standby, while the relay keeps the changes. */
 public final class FirstCopy {
@@ -49,6 +50,32 @@ public final class FirstCopy {
             throw new ExplainedFailure("the snapshot is damaged: " + e.getMessage(), e);
         } finally {
             Files.deleteIfExists(snapshot);
+        }
+    }
+
+    /**
+     * Loads a backup into an empty store, which stays a standby.
+     *
+     * @param progress learns how many bytes have been sent
+     */
+    public static void load(
+            Site target, BaseSteps base, Epoch.Observer observer, LongConsumer progress) {
+        var claim = Site.change(Action.FOLLOW, target.status()).setPrimary("a backup");
+        try (var epoch = new Epoch(target, claim, observer)) {
+            clear(epoch, base.start());
+            long[] bytes = {0};
+            base.rows(
+                    step -> {
+                        epoch.send(step);
+                        bytes[0] += step.getRow().getValue().size();
+                        progress.accept(bytes[0]);
+                    });
+            epoch.send(base.end());
+            var unused = epoch.flush();
+        } catch (Epoch.Rejected | CorruptBackupException e) {
+            throw new ExplainedFailure("the backup is damaged: " + e.getMessage(), e);
+        } catch (ImportSender.Displaced e) {
+            throw new ExplainedFailure("another command has taken over", e);
         }
     }
 

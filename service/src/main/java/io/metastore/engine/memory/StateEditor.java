@@ -46,7 +46,7 @@ final class StateEditor {
 
     /** Returns what a leaf holds for a value. The same array twice in a row is stored once. */
     Object store(Keyspace keyspace, byte[] value) {
-        if (keyspace != Keyspace.LATEST && keyspace != Keyspace.HISTORY) {
+        if (keyspace.role() != Keyspace.LATEST && keyspace.role() != Keyspace.HISTORY) {
             return value;
         }
         if (lastStored == null || value != lastValue) {
@@ -99,7 +99,7 @@ final class StateEditor {
 
     /** The size of a row. The values of LATEST count as part of their HISTORY rows. */
     static long rowBytes(Keyspace keyspace, byte[] key, Object stored) {
-        int valueBytes = keyspace == Keyspace.LATEST ? 0 : SlabValue.length(stored);
+        int valueBytes = keyspace.role() == Keyspace.LATEST ? 0 : SlabValue.length(stored);
         return (long) key.length + valueBytes + ROW_OVERHEAD_BYTES;
     }
 }

@@ -33,9 +33,9 @@ final class StateLoader implements SnapshotSource.RowReceiver {
         }
         lastKeyspace = keyspace;
         lastKey = key;
-        Object shared = keyspace == Keyspace.HISTORY ? latestValues.take(value) : null;
+        Object shared = keyspace.role() == Keyspace.HISTORY ? latestValues.take(value) : null;
         Object stored = shared != null ? shared : editor.store(keyspace, value);
-        if (keyspace == Keyspace.LATEST) {
+        if (keyspace.role() == Keyspace.LATEST) {
             latestValues.add(stored);
         }
         editor.putStored(keyspace, key, stored);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
@@ -33,7 +34,13 @@ import org.rocksdb.Status;
  * to those of the database.
  */
 final class Database {
-    private static final int OWN_FAMILY = Keyspace.values().length;
+    /**
+     * These are created with their first row, because a program without tenants cannot open them.
+     */
+    private static final List<Keyspace> TWINS =
+            Stream.of(Keyspace.values()).filter(Keyspace::isTwin).toList();
+
+    private static final int OWN_FAMILY = Keyspace.values().length - TWINS.size();
     private static final int METADATA_FAMILY = OWN_FAMILY + 1;
     private static final byte[] METADATA_NAME = "summaries".getBytes(US_ASCII);
     private static final String DAMAGED =
@@ -43,7 +50,11 @@ final class Database {
 
     private final Path directory;
     private final RocksDB rocks;
-    private final List<ColumnFamilyHandle> handles;
+    private final DatabaseOptions settings;
+
+    /** Only the writer replaces them. */
+    private volatile List<ColumnFamilyHandle> handles;
+
     private final ReadOptions readOptions = new ReadOptions();
     private final ReferenceCount uses;
     private final MemoryEngine meta = new MemoryEngine();
@@ -65,7 +76,12 @@ final class Database {
     record Published(long sequence, Snapshot meta, long latestRows) {}
 
     private Database(
-            Path directory, RocksDB rocks, List<ColumnFamilyHandle> handles, Runnable closed) {
+            Path directory,
+            RocksDB rocks,
+            DatabaseOptions options,
+            List<ColumnFamilyHandle> handles,
+            Runnable closed) {
+        this.settings = options;
         this.directory = directory;
         this.rocks = rocks;
         this.handles = List.copyOf(handles);
@@ -88,9 +104,12 @@ final class Database {
         try (DBOptions database = new DBOptions(options.database())) {
             database.setCreateIfMissing(create).setCreateMissingColumnFamilies(true);
             List<ColumnFamilyHandle> handles = new ArrayList<>();
-            RocksDB rocks =
-                    RocksDB.open(database, directory.toString(), families(options), handles);
-            return opened(new Database(directory, rocks, handles, closed));
+            List<ColumnFamilyDescriptor> families = families(options);
+            if (!create && !twinsAmong(names(directory), options).isEmpty()) {
+                families.addAll(twins(options));
+            }
+            RocksDB rocks = RocksDB.open(database, directory.toString(), families, handles);
+            return opened(new Database(directory, rocks, options, handles, closed));
         } catch (RocksDBException e) {
             closed.run();
             throw cannotOpen(directory, e);
@@ -104,7 +123,7 @@ final class Database {
             RocksDB rocks =
                     RocksDB.openReadOnly(
                             database, directory.toString(), present(directory, options), handles);
-            return opened(new Database(directory, rocks, handles, () -> {}));
+            return opened(new Database(directory, rocks, options, handles, () -> {}));
         } catch (RocksDBException e) {
             throw cannotOpen(directory, e);
         }
@@ -131,8 +150,9 @@ final class Database {
     private static List<ColumnFamilyDescriptor> families(DatabaseOptions options) {
         List<ColumnFamilyDescriptor> families = new ArrayList<>();
         for (Keyspace keyspace : Keyspace.values()) {
-            byte[] name = keyspace.name().toLowerCase(Locale.ROOT).getBytes(US_ASCII);
-            families.add(new ColumnFamilyDescriptor(name, options.families().of(keyspace)));
+            if (!keyspace.isTwin()) {
+                families.add(descriptor(keyspace, options));
+            }
         }
         families.add(
                 new ColumnFamilyDescriptor(
@@ -141,25 +161,55 @@ final class Database {
         return families;
     }
 
+    private static ColumnFamilyDescriptor descriptor(Keyspace keyspace, DatabaseOptions options) {
+        byte[] name = keyspace.name().toLowerCase(Locale.ROOT).getBytes(US_ASCII);
+        return new ColumnFamilyDescriptor(name, options.families().of(keyspace));
+    }
+
+    private static List<ColumnFamilyDescriptor> twins(DatabaseOptions options) {
+        return TWINS.stream().map(twin -> descriptor(twin, options)).toList();
+    }
+
+    private static List<ColumnFamilyDescriptor> twinsAmong(
+            List<byte[]> names, DatabaseOptions options) {
+        return twins(options).stream().filter(twin -> isAmong(names, twin.getName())).toList();
+    }
+
+    private static boolean isAmong(List<byte[]> names, byte[] wanted) {
+        return names.stream().anyMatch(name -> Arrays.equals(name, wanted));
+    }
+
+    private static List<byte[]> names(Path directory) throws RocksDBException {
+        try (Options any = new Options()) {
+            return RocksDB.listColumnFamilies(any, directory.toString());
+        }
+    }
+
     /** The families that the database has; in an earlier layout there is no metadata. */
     private static List<ColumnFamilyDescriptor> present(Path directory, DatabaseOptions options)
             throws RocksDBException {
-        try (Options any = new Options()) {
-            List<byte[]> names = RocksDB.listColumnFamilies(any, directory.toString());
-            boolean hasMetadata =
-                    names.stream().anyMatch(name -> Arrays.equals(name, METADATA_NAME));
-            List<ColumnFamilyDescriptor> families = families(options);
-            return hasMetadata ? families : families.subList(0, METADATA_FAMILY);
+        List<byte[]> names = names(directory);
+        List<ColumnFamilyDescriptor> families = families(options);
+        if (!isAmong(names, METADATA_NAME)) {
+            return families.subList(0, METADATA_FAMILY);
         }
+        // If a crash has left only some, they are empty.
+        if (twinsAmong(names, options).size() == TWINS.size()) {
+            families.addAll(twins(options));
+        }
+        return families;
     }
 
     /** Loads the data that is kept in memory. */
     private void load() {
         CommitMetadata own = CommitMetadata.read(this);
-        try (WriteBatch batch = meta.begin();
-                Cursor rows = scan(Keyspace.META, new byte[0], null, Direction.FORWARD)) {
-            while (rows.next()) {
-                batch.put(Keyspace.META, rows.key(), rows.value());
+        try (WriteBatch batch = meta.begin()) {
+            for (Keyspace mirrored : List.of(Keyspace.META, Keyspace.TENANT_META)) {
+                try (Cursor rows = scan(mirrored, new byte[0], null, Direction.FORWARD)) {
+                    while (rows.next()) {
+                        batch.put(mirrored, rows.key(), rows.value());
+                    }
+                }
             }
             batch.applied(own.appliedIndex(), own.appliedTerm());
             batch.commit();
@@ -196,8 +246,41 @@ final class Database {
         return directory;
     }
 
+    /** Whether the keyspace has a family. Without one, it is empty. */
+    boolean has(Keyspace keyspace) {
+        return !keyspace.isTwin() || handles.size() > METADATA_FAMILY + 1;
+    }
+
     ColumnFamilyHandle family(Keyspace keyspace) {
-        return handles.get(keyspace.id());
+        // The twins follow the two families that belong to no keyspace.
+        return handles.get(keyspace.isTwin() ? keyspace.id() + 2 : keyspace.id());
+    }
+
+    /** Creates the twins if they are needed. Only for the writer. */
+    ColumnFamilyHandle familyForWrites(Keyspace keyspace) {
+        if (!has(keyspace)) {
+            try {
+                handles =
+                        Stream.concat(
+                                        handles.stream(),
+                                        rocks.createColumnFamilies(twins(settings)).stream())
+                                .toList();
+            } catch (RocksDBException e) {
+                throw failed("write", e);
+            }
+        }
+        return family(keyspace);
+    }
+
+    /** The families of HISTORY and its twin. */
+    List<ColumnFamilyHandle> histories() {
+        return has(Keyspace.TENANT_HISTORY)
+                ? List.of(family(Keyspace.HISTORY), family(Keyspace.TENANT_HISTORY))
+                : List.of(family(Keyspace.HISTORY));
+    }
+
+    private static Keyspace historyOf(Keyspace latest) {
+        return latest.isTwin() ? Keyspace.TENANT_HISTORY : Keyspace.HISTORY;
     }
 
     ColumnFamilyHandle ownFamily() {
@@ -236,16 +319,16 @@ final class Database {
 
     /** Returns the value of a row, also if it is a {@link SharedValue}. */
     byte @Nullable [] get(Keyspace keyspace, ReadOptions options, byte[] key) {
-        byte[] row = get(family(keyspace), options, key);
-        return row == null || keyspace != Keyspace.LATEST
+        byte[] row = has(keyspace) ? get(family(keyspace), options, key) : null;
+        return row == null || keyspace.role() != Keyspace.LATEST
                 ? row
-                : SharedValue.value(row, at -> get(Keyspace.HISTORY, options, at));
+                : SharedValue.value(row, at -> get(historyOf(keyspace), options, at));
     }
 
     /** Makes a cursor over the family of a keyspace return {@link SharedValue}s too. */
     Cursor withValues(Keyspace keyspace, ReadOptions options, Cursor rows) {
-        return keyspace == Keyspace.LATEST
-                ? SharedValue.over(rows, at -> get(Keyspace.HISTORY, options, at))
+        return keyspace.role() == Keyspace.LATEST
+                ? SharedValue.over(rows, at -> get(historyOf(keyspace), options, at))
                 : rows;
     }
 
@@ -262,6 +345,9 @@ final class Database {
      * and close the cursor before {@link #leave}.
      */
     Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction) {
+        if (!has(keyspace)) {
+            return EmptyCursor.INSTANCE;
+        }
         Bounds bounds = new Bounds(from, to, direction);
         Cursor rows = DatabaseCursor.open(this, family(keyspace), null, bounds, () -> {});
         return withValues(keyspace, readOptions, rows);

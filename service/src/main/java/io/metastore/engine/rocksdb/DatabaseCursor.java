@@ -1,7 +1,6 @@
 package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
-import io.metastore.engine.Keyspace;
 import io.metastore.engine.LongScanException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +51,7 @@ final class DatabaseCursor implements Cursor {
         this.upper = to == null ? null : new Slice(to);
         this.options = new ReadOptions();
         // Compactions, hashes and backups read it once, and would displace what requests need.
-        options.setFillCache(family.getID() != database.family(Keyspace.HISTORY).getID());
+        options.setFillCache(!database.histories().contains(family));
         if (bounds.skipsMax() != Bounds.ANY_SKIPS) {
             options.setMaxSkippableInternalKeys(bounds.skipsMax());
         }

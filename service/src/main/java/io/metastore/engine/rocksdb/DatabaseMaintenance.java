@@ -1,6 +1,5 @@
 package io.metastore.engine.rocksdb;
 
-import io.metastore.engine.Keyspace;
 import java.util.ArrayList;
 import java.util.List;
 import org.rocksdb.ColumnFamilyHandle;
@@ -46,7 +45,10 @@ final class DatabaseMaintenance {
      * has been deleted, or a fair part of the bytes written, since the last one.
      */
     static void releaseHistory(Database database) {
-        ColumnFamilyHandle history = database.family(Keyspace.HISTORY);
+        database.histories().forEach(history -> release(database, history));
+    }
+
+    private static void release(Database database, ColumnFamilyHandle history) {
         long entries = 0;
         long deletions = 0;
         long bytes = 0;

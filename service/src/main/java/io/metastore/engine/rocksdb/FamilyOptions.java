@@ -111,10 +111,10 @@ final class FamilyOptions implements AutoCloseable {
 
     ColumnFamilyOptions of(Keyspace keyspace) {
         return switch (keyspace) {
-            case LATEST -> latest;
-            case HISTORY -> history;
-            case INDEX -> index;
-            case LEASE, AUTH, MEMBER, META -> others;
+            case LATEST, TENANT_LATEST -> latest;
+            case HISTORY, TENANT_HISTORY -> history;
+            case INDEX, TENANT_INDEX -> index;
+            case LEASE, AUTH, MEMBER, META, TENANT_LEASE, TENANT_AUTH, TENANT_META -> others;
         };
     }
 

@@ -81,7 +81,7 @@ public final class RocksDbEngine implements Engine {
 
     @Override
     public byte @Nullable [] get(Keyspace keyspace, byte[] key) {
-        if (keyspace == Keyspace.LATEST) {
+        if (keyspace.role() == Keyspace.LATEST) {
             // The value may be in another row, which a compaction could remove in between.
             try (Snapshot snapshot = snapshot()) {
                 return snapshot.get(keyspace, key);
@@ -89,9 +89,9 @@ public final class RocksDbEngine implements Engine {
         }
         Database database = enter();
         try {
-            return keyspace == Keyspace.META
+            return keyspace.role() == Keyspace.META
                     ? database.meta().get(keyspace, key)
-                    : database.get(database.family(keyspace), key);
+                    : database.get(keyspace, key);
         } finally {
             database.leave();
         }
@@ -109,15 +109,19 @@ public final class RocksDbEngine implements Engine {
 
     @Override
     public Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction) {
-        if (keyspace == Keyspace.LATEST) {
+        if (keyspace.role() == Keyspace.LATEST) {
             try (Snapshot snapshot = snapshot()) {
                 return snapshot.scan(keyspace, from, to, direction);
             }
         }
         Database database = enter();
-        if (keyspace == Keyspace.META) {
+        if (keyspace.role() == Keyspace.META) {
             database.leave();
             return database.meta().scan(keyspace, from, to, direction);
+        }
+        if (!database.has(keyspace)) {
+            database.leave();
+            return EmptyCursor.INSTANCE;
         }
         Bounds bounds = new Bounds(from, to, direction);
         return DatabaseCursor.open(

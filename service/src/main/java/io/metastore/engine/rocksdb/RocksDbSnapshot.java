@@ -39,7 +39,7 @@ final class RocksDbSnapshot implements Snapshot {
     public byte @Nullable [] get(Keyspace keyspace, byte[] key) {
         enter();
         try {
-            return keyspace == Keyspace.META && published != null
+            return keyspace.role() == Keyspace.META && published != null
                     ? published.meta().get(keyspace, key)
                     : database.get(keyspace, options, key);
         } finally {
@@ -60,9 +60,13 @@ final class RocksDbSnapshot implements Snapshot {
     @Override
     public Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction) {
         enter();
-        if (keyspace == Keyspace.META && published != null) {
+        if (keyspace.role() == Keyspace.META && published != null) {
             uses.leave();
             return published.meta().scan(keyspace, from, to, direction);
+        }
+        if (!database.has(keyspace)) {
+            uses.leave();
+            return EmptyCursor.INSTANCE;
         }
         Cursor rows = open(database.family(keyspace), new Bounds(from, to, direction, skipsMax));
         return database.withValues(keyspace, options, rows);
@@ -75,6 +79,10 @@ final class RocksDbSnapshot implements Snapshot {
     @Override
     public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
         enter();
+        if (!database.has(keyspace)) {
+            uses.leave();
+            return 0;
+        }
         Bounds bounds = new Bounds(from, to, Direction.FORWARD, skipsMax);
         if (keyspace == Keyspace.LATEST && bounds.isEverything()) {
             try {

@@ -61,10 +61,15 @@ final class RocksDbWriteBatch implements WriteBatch {
         put(Keyspace.LATEST, key, value, SharedValue.row(historyKey, value));
     }
 
+    @Override
+    public void putSharedTwin(byte[] key, byte[] historyKey, byte[] value) {
+        put(Keyspace.TENANT_LATEST, key, value, SharedValue.row(historyKey, value));
+    }
+
     private void put(Keyspace keyspace, byte[] key, byte[] value, byte[] stored) {
         beginWrite();
         try {
-            writes.put(database.family(keyspace), key, stored);
+            writes.put(database.familyForWrites(keyspace), key, stored);
             if (keyspace == Keyspace.LATEST) {
                 countLatest(exists(key) ? 0 : 1);
                 writes.put(database.metadataFamily(), key, engine.metadata().of(value));
@@ -72,7 +77,7 @@ final class RocksDbWriteBatch implements WriteBatch {
         } catch (RocksDBException e) {
             throw database.failed("write", e);
         }
-        if (keyspace == Keyspace.META) {
+        if (keyspace.role() == Keyspace.META) {
             meta.put(keyspace, key, value);
             return;
         }
@@ -85,7 +90,7 @@ final class RocksDbWriteBatch implements WriteBatch {
     public void delete(Keyspace keyspace, byte[] key) {
         beginWrite();
         try {
-            writes.delete(database.family(keyspace), key);
+            writes.delete(database.familyForWrites(keyspace), key);
             if (keyspace == Keyspace.LATEST) {
                 countLatest(exists(key) ? -1 : 0);
                 writes.delete(database.metadataFamily(), key);
@@ -93,7 +98,7 @@ final class RocksDbWriteBatch implements WriteBatch {
         } catch (RocksDBException e) {
             throw database.failed("write", e);
         }
-        if (keyspace == Keyspace.META) {
+        if (keyspace.role() == Keyspace.META) {
             meta.delete(keyspace, key);
             return;
         }
@@ -119,7 +124,7 @@ final class RocksDbWriteBatch implements WriteBatch {
     @Override
     public byte @Nullable [] get(Keyspace keyspace, byte[] key) {
         checkOpen();
-        return keyspace == Keyspace.META ? meta.get(keyspace, key) : find(keyspace, key);
+        return keyspace.role() == Keyspace.META ? meta.get(keyspace, key) : find(keyspace, key);
     }
 
     private byte @Nullable [] find(Keyspace keyspace, byte[] key) {
@@ -167,7 +172,7 @@ final class RocksDbWriteBatch implements WriteBatch {
     @Override
     public Cursor scan(Keyspace keyspace, byte[] from, byte @Nullable [] to, Direction direction) {
         checkOpen();
-        if (keyspace == Keyspace.META) {
+        if (keyspace.role() == Keyspace.META) {
             return meta.scan(keyspace, from, to, direction);
         }
         Bounds bounds = new Bounds(from, to, direction);

@@ -37,7 +37,7 @@ final class StateLoader implements SnapshotSource.RowReceiver, AutoCloseable {
         }
         lastKeyspace = keyspace;
         lastKey = key;
-        writes.put(database.family(keyspace), key, value);
+        writes.put(database.familyForWrites(keyspace), key, value);
         if (keyspace == Keyspace.LATEST) {
             latestRows++;
             writes.put(database.metadataFamily(), key, metadata.of(value));

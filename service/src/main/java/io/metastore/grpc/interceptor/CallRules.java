@@ -19,6 +19,7 @@ import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.v3electionpb.ElectionGrpc;
 import io.metastore.api.v3lockpb.LockGrpc;
 import io.metastore.message.VertxInternals;
+import io.metastore.node.access.Callers;
 import io.metastore.node.runtime.StandbyException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -85,6 +86,9 @@ public final class CallRules implements ServerInterceptor {
 
     private int checksWithoutLeader;
 
+    /** Those of other tenants, which check and stop together with these. */
+    private final Set<CallRules> others = ConcurrentHashMap.newKeySet();
+
     public CallRules(
             BooleanSupplier leaderKnown, BooleanSupplier credentialsCount, CertificateUsers users) {
         this(leaderKnown, credentialsCount, users, StandbyState::getDefaultInstance);
@@ -131,14 +135,15 @@ public final class CallRules implements ServerInterceptor {
     }
 
     /**
-     * While authentication is off, calls with one request need no context, apart from those in
-     * which clients take turns. A streaming call may still be open when that changes.
+     * While authentication is off, unary calls need no context, apart from those in which clients
+     * take turns. A streaming call may still be open when that changes.
      */
     private <Q, A> ServerCall.Listener<Q> start(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
         if (method.getType().clientSendsOneMessage()
                 && !headers.containsKey(OwnHeaders.ACCEPT_STANDBY)
+                && method.getType().serverSendsOneMessage()
                 && !TAKING_TURNS.contains(method.getFullMethodName())
                 && !credentialsCount.getAsBoolean()) {
             return next.startCall(call, headers);
@@ -159,6 +164,7 @@ public final class CallRules implements ServerInterceptor {
 
     /** Checks for a leader. Called once per election timeout by one thread. */
     public void checkLeader() {
+        others.forEach(CallRules::checkLeader);
         checksWithoutLeader = leaderKnown.getAsBoolean() ? 0 : checksWithoutLeader + 1;
         if (isStandby()) {
             // A call may have begun during the demotion.
@@ -166,6 +172,19 @@ public final class CallRules implements ServerInterceptor {
         } else if (checksWithoutLeader >= CHECKS_WITHOUT_LEADER_MAX) {
             cut(Needs::leader, EtcdError.NO_LEADER.toStatus());
         }
+    }
+
+    /** The rules for the calls of another tenant, until {@link #end}. */
+    public CallRules ofTenant(Callers callers, CertificateUsers itsUsers) {
+        var rules =
+                new CallRules(leaderKnown, callers::wantOrigins, itsUsers, callers.gate()::standby);
+        others.add(rules);
+        return rules;
+    }
+
+    public void end(CallRules ofTenant) {
+        others.remove(ofTenant);
+        ofTenant.endEndless();
     }
 
     /** The cluster is no primary any more. */
@@ -193,6 +212,7 @@ public final class CallRules implements ServerInterceptor {
 
     /** Ends the calls that may last for ever. Clients of etcd repeat them at another member. */
     public void endEndless() {
+        others.forEach(CallRules::endEndless);
         endless.keySet().forEach(call -> call.cut(EtcdError.STOPPED.toStatus()));
     }
 }

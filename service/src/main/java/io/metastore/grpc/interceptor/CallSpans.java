@@ -14,7 +14,9 @@ import io.metastore.tracing.RequestSpan;
 import io.metastore.tracing.Tracing;
 import jakarta.enterprise.inject.spi.Prioritized;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives each sampled call a span, with the name and the attributes that etcd gives it. Any thread.
@@ -35,8 +37,20 @@ public final class CallSpans implements ServerInterceptor, Prioritized {
 
     private final Tracing tracing;
 
+    private final @Nullable Supplier<String> tenant;
+
     public CallSpans(Tracing tracing) {
+        this(tracing, null);
+    }
+
+    private CallSpans(Tracing tracing, @Nullable Supplier<String> tenant) {
         this.tracing = tracing;
+        this.tenant = tenant;
+    }
+
+    /** The same with the name of a tenant in each span. */
+    public CallSpans ofTenant(Supplier<String> name) {
+        return new CallSpans(tracing, name);
     }
 
     @Override
@@ -62,6 +76,9 @@ public final class CallSpans implements ServerInterceptor, Prioritized {
         }
         span.describe("rpc.system.name", "grpc");
         span.describe("rpc.method", method);
+        if (tenant != null) {
+            span.describe("metastore.tenant", tenant.get());
+        }
         var closing =
                 new SimpleForwardingServerCall<Q, A>(call) {
                     @Override

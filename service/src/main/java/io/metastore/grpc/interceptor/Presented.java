@@ -15,7 +15,13 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** What a client presents with a call: its credentials and where it is. */
-public record Presented(Credentials credentials, Origin origin, boolean acceptsStandby) {
+public record Presented(
+        Credentials credentials, Origin origin, boolean acceptsStandby, boolean oneTenant) {
+
+    public Presented(Credentials credentials, Origin origin, boolean acceptsStandby) {
+        this(credentials, origin, acceptsStandby, false);
+    }
+
     public static final Presented NOTHING = new Presented(Credentials.NONE, Origin.UNKNOWN, false);
 
     private static final Context.Key<Presented> KEY = Context.keyWithDefault("client", NOTHING);
@@ -37,7 +43,9 @@ public record Presented(Credentials credentials, Origin origin, boolean acceptsS
         return new Presented(
                 Credentials.of(headers.get(TOKEN), headers.get(AUTHORIZATION), certificate),
                 new Origin(address(call), gateway ? "gateway" : "grpc", current().origin().trace()),
-                headers.containsKey(OwnHeaders.ACCEPT_STANDBY));
+                headers.containsKey(OwnHeaders.ACCEPT_STANDBY),
+                headers.containsKey(OwnHeaders.ONE_TENANT)
+                        || headers.containsKey(OwnHeaders.TENANT));
     }
 
     /** Only a trace. {@link #with} keeps it. */

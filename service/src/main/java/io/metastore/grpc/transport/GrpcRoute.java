@@ -7,6 +7,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.metastore.api.OwnHeaders;
 import io.metastore.connection.ClientPipeline;
 import io.metastore.message.MessageWork;
 import io.vertx.core.Handler;
@@ -56,11 +57,24 @@ public final class GrpcRoute implements Handler<RoutingContext> {
             return;
         }
         try {
-            start(at(request.path()), request);
+            start(at(path(request)), request);
         } catch (StatusException e) {
-            request.resume();
-            new CallResponse(request).end(e.getStatus(), new Metadata(), request::isEnded);
+            refuse(request, e.getStatus());
         }
+    }
+
+    /** Ends a call that no service has seen. */
+    public static void refuse(HttpServerRequest request, Status status) {
+        request.resume();
+        new CallResponse(request).end(status, new Metadata(), request::isEnded);
+    }
+
+    private static String path(HttpServerRequest request) {
+        String path = request.path();
+        return path.startsWith(OwnHeaders.TENANT_SERVICE, 1)
+                        && request.headers().contains(OwnHeaders.TENANT.name())
+                ? "/" + path.substring(1 + OwnHeaders.TENANT_SERVICE.length())
+                : path;
     }
 
     private <Q, A> void start(ServerMethodDefinition<Q, A> method, HttpServerRequest request)

@@ -152,4 +152,9 @@ public final class GatewayHandler implements Handler<RoutingContext> {
             request.connection().close();
         }
     }
+
+    /** The same with the methods of another tenant. */
+    public GatewayHandler with(GatewayMethods others) {
+        return new GatewayHandler(others, limits, memory, work);
+    }
 }

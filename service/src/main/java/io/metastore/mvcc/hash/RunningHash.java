@@ -57,6 +57,11 @@ public final class RunningHash implements WriteBatch {
     }
 
     @Override
+    public void putSharedTwin(byte[] key, byte[] historyKey, byte[] value) {
+        batch.putSharedTwin(key, historyKey, value);
+    }
+
+    @Override
     public void delete(Keyspace keyspace, byte[] key) {
         add(keyspace, key, null);
         batch.delete(keyspace, key);

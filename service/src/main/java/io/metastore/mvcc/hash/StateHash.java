@@ -3,6 +3,8 @@ package io.metastore.mvcc.hash;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.TenantUsage;
+import io.metastore.engine.TenantView;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.MetaRows;
 import io.metastore.mvcc.row.Revisions;
@@ -50,7 +52,9 @@ final class StateHash {
         var header = ByteBuffer.allocate(ROW_HEADER_BYTES);
         hash.update(header.putInt(HistoryHash.of(view, scope).hash()).flip());
         for (Keyspace keyspace : KEYSPACES) {
-            add(view, keyspace, header, hash);
+            if (keyspace != Keyspace.MEMBER || !(view instanceof TenantView)) {
+                add(view, keyspace, header, hash);
+            }
         }
         return new HashAnswer(
                 new StoreHash((int) hash.getValue(), revisions.compact(), revisions.current()),
@@ -58,7 +62,9 @@ final class StateHash {
     }
 
     private static boolean isLocal(byte[] key) {
-        return MetaRows.isProgress(key) || Arrays.equals(key, PROGRAM_LEVEL);
+        return MetaRows.isProgress(key)
+                || TenantUsage.isRow(key)
+                || Arrays.equals(key, PROGRAM_LEVEL);
     }
 
     private static void add(View view, Keyspace keyspace, ByteBuffer header, CRC32C hash) {

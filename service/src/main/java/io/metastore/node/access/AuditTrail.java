@@ -34,7 +34,32 @@ public final class AuditTrail {
     private final AuditLog log;
     private final LongSupplier wallMillis;
 
+    /** Tells the name of the tenant; null for "default". */
+    private final @Nullable Supplier<String> tenant;
+
+    private final boolean administrator;
+
     public AuditTrail(AuditLog log, LongSupplier wallMillis) {
+        this(log, wallMillis, null, false);
+    }
+
+    /** The same log for the requests of another tenant. */
+    public AuditTrail ofTenant(Supplier<String> name) {
+        return new AuditTrail(log, wallMillis, name, false);
+    }
+
+    /** The same for users of the tenant "default" who act in this one. */
+    AuditTrail ofAdministrator() {
+        return new AuditTrail(log, wallMillis, tenant, true);
+    }
+
+    private AuditTrail(
+            AuditLog log,
+            LongSupplier wallMillis,
+            @Nullable Supplier<String> tenant,
+            boolean administrator) {
+        this.tenant = tenant;
+        this.administrator = administrator;
         this.log = log;
         this.wallMillis = wallMillis;
     }
@@ -94,6 +119,12 @@ public final class AuditTrail {
     private Map<String, Object> line(Origin origin, String user) {
         Map<String, Object> line = new LinkedHashMap<>();
         line.put("time", Instant.ofEpochMilli(wallMillis.getAsLong()).toString());
+        if (tenant != null) {
+            line.put("tenant", tenant.get());
+        }
+        if (administrator) {
+            line.put("administrator", true);
+        }
         line.put("user", user);
         line.put("from", origin.address());
         line.put("api", origin.api());

@@ -5,9 +5,11 @@ import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.admin.TopRequest;
+import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.auth.AuthState;
 import io.metastore.auth.LeaseKeys;
 import io.metastore.auth.PermissionCheck;
+import io.metastore.command.Author;
 import io.metastore.command.Command;
 import io.metastore.engine.LongScanException;
 import io.metastore.mvcc.row.KeyRange;
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>{@link MemberGate} says whether this member serves such a request now.
  *   <li>{@link PermissionCheck} says whether the user may do it, unless authentication is off.
+ *   <li>{@link Pacing} delays or refuses what exceeds the limits of the tenant.
  *   <li>{@link AuditTrail} records changes and refusals.
  *   <li>{@link Traffic} counts requests and responses while somebody measures them.
  * </ol>
@@ -49,7 +52,19 @@ public final class Caller implements Executor {
             Supplier<AuthState> users,
             LeaseLookup leases,
             Function<Executor, CompletionStage<Void>> upToDate,
-            Traffic traffic) {
+            Traffic traffic,
+            Pacing pacing) {
+
+        /** For the tenant "default". */
+        public Rules(
+                MemberGate gate,
+                Supplier<AuthState> users,
+                LeaseLookup leases,
+                Function<Executor, CompletionStage<Void>> upToDate,
+                Traffic traffic) {
+            this(gate, users, leases, upToDate, traffic, Pacing.NONE);
+        }
+
         /** Permits everything. */
         static final Rules NONE =
                 new Rules(
@@ -78,6 +93,9 @@ public final class Caller implements Executor {
     private final AuditTrail trail;
     private final boolean acceptsStandby;
 
+    /** The same client in the tenant "default", if it has entered this tenant from there. */
+    private final @Nullable Caller administrator;
+
     Caller(Principal principal, Origin origin, Executor executor, Rules rules, AuditTrail trail) {
         this.principal = principal;
         this.origin = origin;
@@ -85,6 +103,7 @@ public final class Caller implements Executor {
         this.rules = rules;
         this.trail = trail;
         this.acceptsStandby = false;
+        this.administrator = null;
     }
 
     private Caller(Caller same, Principal principal, boolean acceptsStandby) {
@@ -94,6 +113,45 @@ public final class Caller implements Executor {
         this.rules = same.rules;
         this.trail = same.trail;
         this.acceptsStandby = acceptsStandby;
+        this.administrator = same.administrator;
+    }
+
+    /**
+     * The administrator in another tenant, where it may do everything, whoever the users there are.
+     */
+    Caller(Caller administrator, Rules rules, AuditTrail trail) {
+        this.principal =
+                new Principal(
+                        Author.newBuilder()
+                                .setUser(administrator.principal.user())
+                                .setMember(true)
+                                .build());
+        this.origin = administrator.origin;
+        this.executor = administrator.executor;
+        this.rules = rules;
+        this.trail = trail;
+        this.acceptsStandby = false;
+        this.administrator = administrator.established();
+    }
+
+    /** Whether it is the administrator of the cluster, in a tenant besides "default". */
+    public boolean hasEntered() {
+        return administrator != null;
+    }
+
+    /** Fails unless this caller has the role root. Only a refusal is recorded. */
+    CompletionStage<Caller> asRoot() {
+        var request = StatusRequest.getDefaultInstance();
+        return trail.record(
+                this,
+                request,
+                false,
+                () ->
+                        run(
+                                RequestKind.STATUS,
+                                request,
+                                PermissionCheck::root,
+                                () -> CompletableFuture.completedFuture(this)));
     }
 
     /** The member itself, which may do everything. */
@@ -263,13 +321,13 @@ public final class Caller implements Executor {
             Supplier<CompletionStage<T>> operation) {
         admit(kind, request);
         if (isPermittedAtOnce(permission)) {
-            return operation.get();
+            return rules.pacing().run(request, kind, this, operation);
         }
         // Another member may already have granted the permission.
         return rules.upToDate()
                 .apply(executor)
                 .thenCompose(point -> checked(permission))
-                .thenCompose(permitted -> operation.get());
+                .thenCompose(permitted -> rules.pacing().run(request, kind, this, operation));
     }
 
     private boolean isPermittedAtOnce(Consumer<PermissionCheck> permission) {
@@ -307,19 +365,19 @@ public final class Caller implements Executor {
             Supplier<CompletionStage<T>> read) {
         admit(kind, request);
         AuthState before = rules.users().get();
-        if (!before.isEnabled()) {
-            return read.get();
-        }
         check(before, permission);
-        return read.get()
-                .thenApply(
-                        response -> {
-                            AuthState after = rules.users().get();
-                            if (after != before) {
-                                check(after, permission);
-                            }
-                            return response;
-                        });
+        CompletionStage<T> result = rules.pacing().run(request, kind, this, read);
+        if (!before.isEnabled() && rules.pacing().equals(Pacing.NONE)) {
+            return result;
+        }
+        return result.thenApply(
+                response -> {
+                    AuthState after = rules.users().get();
+                    if (after != before) {
+                        check(after, permission);
+                    }
+                    return response;
+                });
     }
 
     private void check(AuthState users, Consumer<PermissionCheck> permission) {
@@ -360,6 +418,11 @@ public final class Caller implements Executor {
         return users.isEnabled() ? permissions(users).readable(range) : List.of(range);
     }
 
+    /** Whether this caller has the role root or that of an observer, or needs none. */
+    public boolean isObserver() {
+        return refusal(PermissionCheck::observer) == null;
+    }
+
     /** Whether this caller may read a key. */
     public boolean mayRead(ByteString key) {
         return mayRead(KeyRange.of(key, ByteString.EMPTY));
@@ -372,6 +435,9 @@ public final class Caller implements Executor {
 
     /** Why this caller lacks a permission in the applied state; null if it has it. */
     public @Nullable EtcdError refusal(Consumer<PermissionCheck> permission) {
+        if (administrator != null) {
+            return administrator.refusal(PermissionCheck::root);
+        }
         try {
             check(rules.users().get(), permission);
             return null;

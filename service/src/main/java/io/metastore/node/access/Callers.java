@@ -4,6 +4,7 @@ import io.metastore.node.access.UnavailableException.Reason;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the caller of each request. Every way into the member uses it, so that none can forget
@@ -14,10 +15,32 @@ public final class Callers {
     private final Authenticator authenticator;
     private final AuditTrail trail;
 
+    /** Those of the tenant "default", if they sign in there. */
+    private final @Nullable Callers cluster;
+
     public Callers(Caller.Rules rules, Authenticator authenticator, AuditTrail trail) {
+        this(rules, authenticator, trail, null);
+    }
+
+    private Callers(
+            Caller.Rules rules,
+            Authenticator authenticator,
+            AuditTrail trail,
+            @Nullable Callers cluster) {
+        this.cluster = cluster;
         this.rules = rules;
         this.authenticator = authenticator;
         this.trail = trail;
+    }
+
+    /** The same tenant for the administrator, who signs in at "default" and must be root there. */
+    public Callers enteredFrom(Callers ofDefault) {
+        return new Callers(rules, authenticator, trail.ofAdministrator(), ofDefault);
+    }
+
+    /** Fails unless the credentials are those of root, or authentication is off. */
+    public CompletionStage<Caller> root(Credentials credentials, Origin origin, Executor executor) {
+        return authenticate(credentials, origin, executor).thenCompose(Caller::asRoot);
     }
 
     /** Which requests this member serves now. */
@@ -30,7 +53,7 @@ public final class Callers {
      * credentials need not be read.
      */
     public boolean mustSignIn() {
-        return gate().isRecovering() || rules.users().get().isEnabled();
+        return cluster != null || gate().isRecovering() || rules.users().get().isEnabled();
     }
 
     /**
@@ -56,6 +79,10 @@ public final class Callers {
      */
     public CompletionStage<Caller> authenticate(
             Credentials credentials, Origin origin, Executor executor) {
+        if (cluster != null) {
+            return cluster.root(credentials, origin, executor)
+                    .thenApply(root -> new Caller(root, rules, trail));
+        }
         if (gate().isRecovering()) {
             return CompletableFuture.failedFuture(new UnavailableException(Reason.RECOVERING));
         }

@@ -4,6 +4,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.UnavailableException.Reason;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,9 @@ public final class MemberGate {
     private final BooleanSupplier learner;
     private final BooleanSupplier corrupt;
     private final Supplier<StandbyState> standby;
-    private volatile @Nullable UnavailableException stuck;
+
+    /** The same for all tenants. */
+    private AtomicReference<@Nullable UnavailableException> stuck = new AtomicReference<>();
 
     public MemberGate(
             BooleanSupplier recovering,
@@ -42,6 +45,13 @@ public final class MemberGate {
         this.recovering = recovering;
         this.learner = learner;
         this.corrupt = corrupt;
+    }
+
+    /** The gate of another tenant, which has a mode of its own. */
+    public MemberGate ofTenant(Supplier<StandbyState> itsMode) {
+        var gate = new MemberGate(recovering, learner, corrupt, itsMode);
+        gate.stuck = stuck;
+        return gate;
     }
 
     public void measure(Meters meters) {
@@ -82,12 +92,12 @@ public final class MemberGate {
 
     /** Sets the response to requests that would wait for the log; null admits them. */
     public void refuseWith(@Nullable UnavailableException refusal) {
-        stuck = refusal;
+        stuck.set(refusal);
     }
 
     /** Throws an {@link UnavailableException} while this member is stuck. */
     void requireProgress() {
-        UnavailableException refusal = stuck;
+        UnavailableException refusal = stuck.get();
         if (refusal != null) {
             throw refusal;
         }

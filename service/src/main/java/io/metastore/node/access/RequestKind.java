@@ -27,6 +27,8 @@ import io.metastore.api.etcdserverpb.MoveLeaderRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.StatusRequest;
+import io.metastore.api.tenant.GetTenantRequest;
+import io.metastore.api.tenant.ListTenantsRequest;
 import java.util.Map;
 
 /** What a request asks of a member. {@link MemberGate} decides by it. */
@@ -49,6 +51,8 @@ public enum RequestKind {
                     Map.entry(StandbyStatusRequest.class, STATUS),
                     Map.entry(UpgradeStatusRequest.class, STATUS),
                     Map.entry(TopRequest.class, STATUS),
+                    Map.entry(GetTenantRequest.class, STATUS),
+                    Map.entry(ListTenantsRequest.class, STATUS),
                     Map.entry(BackupReport.class, STATUS),
                     Map.entry(AuthenticateRequest.class, STATUS),
                     // They concern only this process, and help most when the cluster is in trouble.

@@ -15,6 +15,11 @@ import io.metastore.api.etcdserverpb.LeaseLeasesRequest;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
+import io.metastore.api.tenant.AddTenantRequest;
+import io.metastore.api.tenant.BeginTenantRestoreRequest;
+import io.metastore.api.tenant.FinishTenantRestoreRequest;
+import io.metastore.api.tenant.RemoveTenantRequest;
+import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.apply.TxnReads;
 import io.metastore.node.runtime.StandbyException;
 import java.util.Set;
@@ -25,10 +30,15 @@ import org.jspecify.annotations.Nullable;
  * accepted that. While it loads, its keys are no state that the primary ever had.
  */
 final class StandbyRules {
-    /** They are about the cluster itself, its users, or the IDs of its leases. */
+    /** They are about the cluster itself, its tenants, its users, or the IDs of its leases. */
     private static final Set<Class<? extends Message>> ALWAYS =
             Set.of(
                     ChangeModeRequest.class,
+                    AddTenantRequest.class,
+                    SetTenantRequest.class,
+                    RemoveTenantRequest.class,
+                    BeginTenantRestoreRequest.class,
+                    FinishTenantRestoreRequest.class,
                     ImportRequest.class,
                     FinishUpgradeRequest.class,
                     DowngradeRequest.class,

@@ -14,11 +14,25 @@ import java.util.concurrent.Executor;
  */
 public final class Admission {
     private final Quota quota;
+
+    /** The same as the other, except in a tenant besides "default". */
+    private final Quota clusterQuota;
+
     private final DiskSpace disk;
     private final LeaderDiskStatus leaderDisk;
 
     Admission(Quota quota, DiskSpace disk, LeaderDiskStatus leaderDisk) {
+        this(quota, quota, disk, leaderDisk);
+    }
+
+    Admission ofTenant(Quota own) {
+        return new Admission(own, quota, disk, leaderDisk);
+    }
+
+    private Admission(
+            Quota quota, Quota clusterQuota, DiskSpace disk, LeaderDiskStatus leaderDisk) {
         this.quota = quota;
+        this.clusterQuota = clusterQuota;
         this.disk = disk;
         this.leaderDisk = leaderDisk;
     }
@@ -34,9 +48,12 @@ public final class Admission {
         if (isTooFull(disk.level(), costBytes) || isTooFull(leaderDisk.level(), costBytes)) {
             return CompletableFuture.failedFuture(EtcdError.NO_SPACE.exception());
         }
-        return quota.fits(costBytes)
+        if (!quota.fits(costBytes)) {
+            return quota.reject(executor);
+        }
+        return clusterQuota.fits(costBytes)
                 ? CompletableFuture.completedFuture(null)
-                : quota.reject(executor);
+                : clusterQuota.reject(executor);
     }
 
     private static boolean isTooFull(Level level, long costBytes) {

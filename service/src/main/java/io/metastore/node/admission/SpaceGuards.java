@@ -41,6 +41,16 @@ public final class SpaceGuards {
         admission = new Admission(quota, disk, leaderDisk);
     }
 
+    /** The guards of another tenant. Its size is always known, so they need not be started. */
+    public SpaceGuards(SpaceGuards cluster, long quotaBytes, Stores stores, Alarms alarms) {
+        this.stores = stores;
+        this.alarms = alarms;
+        disk = cluster.disk;
+        storeSize = cluster.storeSize;
+        quota = new Quota(quotaBytes, stores.engine()::sizeBytes, alarms);
+        admission = cluster.admission.ofTenant(quota);
+    }
+
     public void measure(Meters meters) {
         meters.gauge(
                 "etcd_server_quota_backend_bytes",

@@ -2,14 +2,17 @@ package io.metastore.node.auth;
 
 import io.metastore.auth.AuthStore;
 import io.metastore.metrics.Meters;
+import io.metastore.node.access.Origin;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.NodeEnvironment;
+import java.util.concurrent.CompletionStage;
 
 /** Creates the parts that clients sign in with and that manage users. Any thread. */
 public final class Authentication {
     private final PasswordTurns turns;
+    private final Passwords passwords;
     private final SignIn signIn;
     private final AuthService service;
 
@@ -20,12 +23,26 @@ public final class Authentication {
             Proposer proposals,
             Headers headers,
             NodeEnvironment environment) {
+        this(settings, users, reads, proposals, headers, environment, "");
+    }
+
+    /**
+     * @param realm what the JSON Web Tokens of this tenant must name; empty for "default"
+     */
+    public Authentication(
+            AuthSettings settings,
+            AuthStore users,
+            LinearizableReads reads,
+            Proposer proposals,
+            Headers headers,
+            NodeEnvironment environment,
+            String realm) {
         turns =
                 new PasswordTurns(
                         settings.waitingPasswordsMax(),
                         environment.executors().passwords(),
                         environment.nanoTime());
-        Passwords passwords =
+        passwords =
                 new Passwords(
                         settings.bcryptCost(),
                         turns,
@@ -36,11 +53,15 @@ public final class Authentication {
         Tokens tokens =
                 settings.jwt() == null
                         ? new SimpleTokens(
-                                new TokenKey(users, proposals, environment.randomLongs()),
-                                new TokenUses(users, proposals),
-                                settings.tokenTtlMillis(),
-                                environment.wallMillis())
-                        : new JwtTokens(settings.jwt(), environment.wallMillis());
+                                        new TokenKey(users, proposals, environment.randomLongs()),
+                                        new TokenUses(users, proposals),
+                                        settings.tokenTtlMillis(),
+                                        environment.wallMillis())
+                                .remembering(
+                                        realm.isEmpty()
+                                                ? SimpleTokens.SESSIONS_MAX
+                                                : SimpleTokens.TENANT_SESSIONS_MAX)
+                        : new JwtTokens(settings.jwt(), environment.wallMillis(), realm);
         signIn = new SignIn(users, reads, headers, passwords, tokens);
         service = new AuthService(new AuthReader(users, headers), reads, proposals, passwords);
     }
@@ -58,6 +79,11 @@ public final class Authentication {
 
     public void setWaitingPasswordsMax(int max) {
         turns.setPerClientMax(max);
+    }
+
+    /** Hashes a new password, as commands contain it. Completes on any thread. */
+    public CompletionStage<String> hash(String password, Origin origin) {
+        return passwords.hash(password, origin);
     }
 
     /** Checks the credentials of clients. */

@@ -7,6 +7,7 @@ import io.metastore.command.Author;
 import io.metastore.node.access.Principal;
 import java.security.Key;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,13 +39,22 @@ final class JwtTokens implements Tokens {
      */
     private static final String CREDENTIAL = "credential";
 
+    /** All tenants have the same key. This claim is missing for "default". */
+    private static final String TENANT = "tenant";
+
     private record Verified(Principal principal, long expiryMillis) {}
 
     private final JwtSettings settings;
+    private final String realm;
     private final LongSupplier wallMillis;
     private final Map<String, Verified> verified = new ConcurrentHashMap<>();
 
     JwtTokens(JwtSettings settings, LongSupplier wallMillis) {
+        this(settings, wallMillis, "");
+    }
+
+    JwtTokens(JwtSettings settings, LongSupplier wallMillis, String realm) {
+        this.realm = realm;
         this.settings = settings;
         this.wallMillis = wallMillis;
     }
@@ -62,6 +72,9 @@ final class JwtTokens implements Tokens {
         }
         JwtClaims claims = new JwtClaims();
         claims.setStringClaim(USER, account.user().getName().toStringUtf8());
+        if (!realm.isEmpty()) {
+            claims.setStringClaim(TENANT, realm);
+        }
         claims.setClaim(REVISION, state.revision());
         claims.setClaim(CREDENTIAL, account.credential());
         claims.setExpirationTime(
@@ -121,12 +134,15 @@ final class JwtTokens implements Tokens {
         }
     }
 
-    private static Verified verified(JwtClaims claims) throws MalformedClaimException {
+    private Verified verified(JwtClaims claims) throws MalformedClaimException {
         String user = claims.getStringClaimValue(USER);
         Number revision = claims.getClaimValue(REVISION, Number.class);
         Number credential = claims.getClaimValue(CREDENTIAL, Number.class);
         NumericDate expiry = claims.getExpirationTime();
-        if (user == null || revision == null) {
+        if (user == null
+                || revision == null
+                || !realm.equals(
+                        Objects.requireNonNullElse(claims.getStringClaimValue(TENANT), ""))) {
             throw EtcdError.INVALID_AUTH_TOKEN.exception();
         }
         // A revision of 0 would mean that the token has no limit.

@@ -22,6 +22,10 @@ final class SimpleTokens implements Tokens {
     /** Tokens whose last use is remembered. Others expire some time after their issue. */
     static final int SESSIONS_MAX = 100_000;
 
+    /** The same for each tenant besides "default". */
+    static final int TENANT_SESSIONS_MAX = 10_000;
+
+    private int sessionsMax = SESSIONS_MAX;
     private final TokenKey key;
     private final TokenUses uses;
     private final long ttlMillis;
@@ -38,6 +42,11 @@ final class SimpleTokens implements Tokens {
         this.uses = uses;
         this.ttlMillis = ttlMillis;
         this.wallMillis = wallMillis;
+    }
+
+    SimpleTokens remembering(int max) {
+        sessionsMax = max;
+        return this;
     }
 
     @Override
@@ -90,10 +99,10 @@ final class SimpleTokens implements Tokens {
     }
 
     private void remember(String text, Session session, long now) {
-        if (sessions.size() >= SESSIONS_MAX) {
+        if (sessions.size() >= sessionsMax) {
             sessions.values().removeIf(other -> other.usedMillis < now - ttlMillis);
         }
-        if (sessions.size() < SESSIONS_MAX) {
+        if (sessions.size() < sessionsMax) {
             sessions.put(text, session);
         }
     }

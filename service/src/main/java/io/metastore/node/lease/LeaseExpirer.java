@@ -50,20 +50,49 @@ public final class LeaseExpirer {
     }
 
     public void tick() {
-        if (!inCharge.getAsBoolean()
-                || leases.isEmpty()
-                || inFlight.get() >= COMMANDS_IN_FLIGHT_MAX) {
-            return;
+        if (isDue()
+                && !expire()
+                && clock.nowMillis() - leases.clockMillis() >= CLOCK_LAG_MILLIS_MAX) {
+            moveClock();
         }
-        long now = clock.nowMillis();
-        List<Long> expired = leases.expired(now, EXPIRED_PER_COMMAND_MAX);
+    }
+
+    /** For a tenant besides "default". One tick of the clock serves them all. */
+    public void expireIfDue() {
+        if (isDue()) {
+            var unused = expire();
+        }
+    }
+
+    /**
+     * Moves the clock for the leases of such tenants, if it has fallen behind. Only on the leader.
+     */
+    public void tickForTenants(long appliedClockMillis) {
+        if (inFlight.get() < COMMANDS_IN_FLIGHT_MAX
+                && clock.nowMillis() - appliedClockMillis >= CLOCK_LAG_MILLIS_MAX) {
+            moveClock();
+        }
+    }
+
+    private boolean isDue() {
+        return !leases.isEmpty()
+                && inCharge.getAsBoolean()
+                && inFlight.get() < COMMANDS_IN_FLIGHT_MAX;
+    }
+
+    private boolean expire() {
+        List<Long> expired = leases.expired(clock.nowMillis(), EXPIRED_PER_COMMAND_MAX);
         if (!expired.isEmpty()) {
-            LeaseExpiry expiry = LeaseExpiry.newBuilder().addAllIds(expired).build();
-            submit(Command.newBuilder().setLeaseExpiry(expiry).build());
-        } else if (now - leases.clockMillis() >= CLOCK_LAG_MILLIS_MAX) {
-            LeaseClockTick tick = LeaseClockTick.getDefaultInstance();
-            submit(Command.newBuilder().setLeaseClockTick(tick).build());
+            submit(
+                    Command.newBuilder()
+                            .setLeaseExpiry(LeaseExpiry.newBuilder().addAllIds(expired))
+                            .build());
         }
+        return !expired.isEmpty();
+    }
+
+    private void moveClock() {
+        submit(Command.newBuilder().setLeaseClockTick(LeaseClockTick.getDefaultInstance()).build());
     }
 
     private void submit(Command command) {

@@ -67,6 +67,11 @@ public final class LeaseService {
                 refusals::sum);
     }
 
+    /** The leases that were refused at the limit. */
+    public long refusals() {
+        return refusals.sum();
+    }
+
     public CompletionStage<LeaseGrantResponse> grant(LeaseGrantRequest request, Caller caller) {
         Supplier<CompletionStage<LeaseGrantResponse>> write = () -> proposeGrant(request, caller);
         return admission

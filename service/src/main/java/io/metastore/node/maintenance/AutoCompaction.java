@@ -9,6 +9,7 @@ import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.TaskScheduler;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ final class AutoCompaction {
     private final BooleanSupplier inCharge;
     private final Proposer proposals;
     private final TaskScheduler timer;
+    private final Supplier<String> tenant;
 
     private AutoCompactionSettings settings;
     private CompactionSchedule schedule;
@@ -33,6 +35,20 @@ final class AutoCompaction {
             BooleanSupplier inCharge,
             Proposer proposals,
             TaskScheduler timer) {
+        this(settings, revision, inCharge, proposals, timer, () -> "");
+    }
+
+    /**
+     * @param tenant tells the name for the log; empty for "default"
+     */
+    AutoCompaction(
+            AutoCompactionSettings settings,
+            LongSupplier revision,
+            BooleanSupplier inCharge,
+            Proposer proposals,
+            TaskScheduler timer,
+            Supplier<String> tenant) {
+        this.tenant = tenant;
         this.revision = revision;
         this.inCharge = inCharge;
         this.proposals = proposals;
@@ -83,14 +99,16 @@ final class AutoCompaction {
         if (failure == null || isCompactedAlready(failure)) {
             schedule.compacted(nowMillis(), target);
             // Nothing was written since the last one otherwise, and a quiet cluster writes no
-            // lines.
-            if (failure == null) {
+            // lines. Nor do a thousand tenants.
+            if (failure == null && tenant.get().isEmpty()) {
                 LOG.infof("compacted the history before revision %d, as configured", target);
             }
         } else {
             LOG.warnf(
-                    "the automatic compaction to revision %d failed and will be retried: %s",
-                    target, failure.getMessage());
+                    "the automatic compaction%s to revision %d failed and will be retried: %s",
+                    tenant.get().isEmpty() ? "" : " of tenant " + tenant.get(),
+                    target,
+                    failure.getMessage());
         }
     }
 

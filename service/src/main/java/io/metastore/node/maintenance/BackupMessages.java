@@ -31,8 +31,10 @@ final class BackupMessages implements WritableByteChannel {
         this.remainingBytes = backup.databaseBytes();
     }
 
-    static BackupMessages of(Snapshot snapshot, Receiver receiver) throws IOException {
-        return new BackupMessages(BackupWriter.of(snapshot), receiver);
+    static BackupMessages of(Snapshot snapshot, boolean alone, Receiver receiver)
+            throws IOException {
+        return new BackupMessages(
+                alone ? BackupWriter.alone(snapshot) : BackupWriter.of(snapshot), receiver);
     }
 
     /** Sends the database and then, in a separate message, its digest. */

@@ -14,6 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends backups of the state as this member has applied it, whether it leads or not. Each backup
@@ -25,6 +26,10 @@ public final class BackupService {
     private final LongConsumer sentNanos;
     private final LongSupplier nanoTime;
     private final Semaphore free;
+
+    /** Of all tenants besides "default" together; null there. */
+    private @Nullable Semaphore shared;
+
     private final AtomicLong sent = new AtomicLong();
 
     /**
@@ -45,18 +50,31 @@ public final class BackupService {
         this.nanoTime = nanoTime;
     }
 
+    /** Lets this tenant take turns with others. */
+    public BackupService within(Semaphore ofAllTenants) {
+        shared = ofAllTenants;
+        return this;
+    }
+
+    /** Begins a backup that has all tenants, if this is "default". */
+    public CompletionStage<BackupStream> open(
+            SnapshotRequest request, Caller caller, Runnable available) {
+        return open(request, false, caller, available);
+    }
+
     /**
      * Begins a backup.
      *
+     * @param alone whether it leaves the other tenants out
      * @param available run on the caller's executor whenever there may be a message to poll
      * @return fails with TOO_MANY_REQUESTS if too many are being sent
      */
     public CompletionStage<BackupStream> open(
-            SnapshotRequest request, Caller caller, Runnable available) {
+            SnapshotRequest request, boolean alone, Caller caller, Runnable available) {
         return caller.changing(
                 request,
                 PermissionCheck::root,
-                () -> CompletableFuture.completedFuture(open(caller, available)));
+                () -> CompletableFuture.completedFuture(open(alone, caller, available)));
     }
 
     /** The backups that were sent to their end since the process started. */
@@ -64,27 +82,34 @@ public final class BackupService {
         return sent.get();
     }
 
-    private BackupStream open(Caller caller, Runnable available) {
+    private BackupStream open(boolean alone, Caller caller, Runnable available) {
         if (!free.tryAcquire()) {
+            throw new EtcdException(EtcdError.TOO_MANY_REQUESTS);
+        }
+        if (shared != null && !shared.tryAcquire()) {
+            free.release();
             throw new EtcdException(EtcdError.TOO_MANY_REQUESTS);
         }
         BackupStream stream = new BackupStream(caller, available);
         try {
-            threads.execute(() -> send(stream));
+            threads.execute(() -> send(stream, alone));
         } catch (RejectedExecutionException e) {
             throw new EtcdException(EtcdError.STOPPED);
         }
         return stream;
     }
 
-    private void send(BackupStream stream) {
+    private void send(BackupStream stream, boolean alone) {
         long startNanos = nanoTime.getAsLong();
         try {
-            if (stream.send(engine)) {
+            if (stream.send(engine, alone)) {
                 sent.incrementAndGet();
                 sentNanos.accept(nanoTime.getAsLong() - startNanos);
             }
         } finally {
+            if (shared != null) {
+                shared.release();
+            }
             free.release();
         }
     }

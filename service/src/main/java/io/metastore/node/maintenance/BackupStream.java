@@ -69,9 +69,9 @@ public final class BackupStream implements AutoCloseable {
     }
 
     /** Produces the backup on its own thread. Returns whether it was completed. */
-    boolean send(Engine engine) {
+    boolean send(Engine engine, boolean alone) {
         try (var snapshot = engine.snapshot()) {
-            BackupMessages.of(snapshot, this::offer).send();
+            BackupMessages.of(snapshot, alone, this::offer).send();
             written = true;
         } catch (IOException e) {
             failure = new UncheckedIOException("backup failed", e);

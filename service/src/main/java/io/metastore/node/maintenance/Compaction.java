@@ -33,11 +33,12 @@ public final class Compaction {
                         keys::revision,
                         inCharge,
                         proposals,
-                        environment.timer());
+                        environment.timer(),
+                        environment.events().tenant());
     }
 
     /** Continues what the last run of the process left, and begins automatic compaction. */
-    void start() {
+    public void start() {
         automatic.start();
         runner.wake();
     }

@@ -1,9 +1,11 @@
 package io.metastore.node.maintenance;
 
+import io.metastore.api.EtcdException;
 import io.metastore.mvcc.Compactor;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.node.runtime.TaskScheduler;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -117,6 +119,10 @@ final class CompactionRunner {
         } catch (CancellationException e) {
             // The node is closing. The next start continues.
             return;
+        } catch (EtcdException gone) {
+            // The tenant has been removed. Later waiters fail at their own step.
+            failWaiters(gone);
+            return;
         } catch (RuntimeException e) {
             failed.accept(e);
             return;
@@ -164,6 +170,16 @@ final class CompactionRunner {
                         lastPauseMillis * compactor.stepRevisions() / (2 * written));
         yieldedMillis += yielding;
         return Math.max(least, yielding);
+    }
+
+    private void failWaiters(EtcdException failure) {
+        List<Waiter> failing;
+        synchronized (lock) {
+            failing = List.copyOf(waiters);
+            waiters.clear();
+            running = false;
+        }
+        failing.forEach(waiter -> waiter.answer().completeExceptionally(failure));
     }
 
     private void answerWaiters() {

@@ -87,7 +87,8 @@ public final class Defragmentation {
         }
         next = null;
         running = true;
-        compacted.get().thenRunAsync(() -> defragment(answer), thread);
+        // A compaction fails only in a tenant that is gone, and then this does, too.
+        compacted.get().whenCompleteAsync((done, failure) -> defragment(answer), thread);
     }
 
     private void defragment(CompletableFuture<Void> answer) {

@@ -34,19 +34,27 @@ public final class HashService {
     /** Requests in progress or waiting. Further ones are rejected. */
     static final int REQUESTS_MAX = 32;
 
+    /** The same for each other tenant. */
+    private static final int TENANT_REQUESTS_MAX = 4;
+
     private final StoreHasher hasher;
     private final Headers headers;
     private final CorruptionGuard guard;
     private final NodeEnvironment environment;
     private final LongConsumer stateHashes;
     private final LongConsumer historyHashes;
-    private final Semaphore room = new Semaphore(REQUESTS_MAX);
+    private final Semaphore room;
 
     public HashService(
             StoreHasher hasher,
             Headers headers,
             CorruptionGuard guard,
             NodeEnvironment environment) {
+        room =
+                new Semaphore(
+                        environment.events().tenant().get().isEmpty()
+                                ? REQUESTS_MAX
+                                : TENANT_REQUESTS_MAX);
         this.hasher = hasher;
         this.headers = headers;
         this.guard = guard;

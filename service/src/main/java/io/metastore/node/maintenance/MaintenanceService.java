@@ -14,6 +14,7 @@ import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.node.access.Caller;
+import io.metastore.node.admission.Alarms;
 import io.metastore.node.admission.SpaceGuards;
 import io.metastore.node.health.MemberHealth;
 import io.metastore.node.membership.ClusterView;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Reports the status of this member, and raises and clears alarms. Any thread. */
 public final class MaintenanceService {
@@ -34,6 +36,9 @@ public final class MaintenanceService {
     private final ClusterView cluster;
     private final MemberHealth health;
     private final Headers headers;
+
+    /** Null in the tenant "default". */
+    private @Nullable Alarms clusterAlarms;
 
     public MaintenanceService(
             SpaceGuards space,
@@ -48,6 +53,15 @@ public final class MaintenanceService {
         this.leadership = leadership;
         this.cluster = cluster;
         this.headers = headers;
+    }
+
+    /** The same for another tenant, which has its own size, quota and alarms. */
+    public MaintenanceService ofTenant(SpaceGuards itsSpace, Headers itsHeaders) {
+        var service =
+                new MaintenanceService(
+                        itsSpace, consensus, leadership, cluster, health, itsHeaders);
+        service.clusterAlarms = space.alarms();
+        return service;
     }
 
     /** The status for a client; any user may ask for it. */
@@ -78,7 +92,16 @@ public final class MaintenanceService {
             response.addErrors(EtcdError.NO_LEADER.message());
         }
         alarms().forEach(alarm -> response.addErrors(text(alarm)));
-        health.troubles().forEach(trouble -> response.addErrors(OwnErrors.NOT_READY + trouble));
+        if (clusterAlarms == null) {
+            health.troubles().forEach(trouble -> response.addErrors(OwnErrors.NOT_READY + trouble));
+        } else {
+            clusterAlarms
+                    .raised()
+                    .forEach(alarm -> response.addErrors(text(alarm) + " (of the whole cluster)"));
+            if (!health.troubles().isEmpty()) {
+                response.addErrors(OwnErrors.NOT_READY + "use another member");
+            }
+        }
         return response.build();
     }
 

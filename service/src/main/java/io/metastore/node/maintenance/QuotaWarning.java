@@ -1,10 +1,12 @@
 package io.metastore.node.maintenance;
 
+import io.metastore.api.EtcdException;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
+import io.metastore.engine.TenantEngine;
 import io.metastore.log.LogLine;
 import io.metastore.node.runtime.NodeEnvironment;
 import java.util.OptionalInt;
@@ -72,7 +74,7 @@ public final class QuotaWarning {
         return known.removedVersions() != removedVersions.getAsLong();
     }
 
-    void tick() {
+    public void tick() {
         if (measuring.get()) {
             return;
         }
@@ -98,7 +100,12 @@ public final class QuotaWarning {
         try (Snapshot state = engine.snapshot()) {
             long removed = removedVersions.getAsLong();
             long all = valueBytes(state, Keyspace.HISTORY);
-            long old = Math.max(0, all - valueBytes(state, Keyspace.LATEST));
+            long live = valueBytes(state, Keyspace.LATEST);
+            if (!(engine instanceof TenantEngine)) {
+                all += valueBytes(state, Keyspace.TENANT_HISTORY);
+                live += valueBytes(state, Keyspace.TENANT_LATEST);
+            }
+            long old = Math.max(0, all - live);
             int percent = all == 0 ? 0 : (int) (100 * old / all);
             long now = environment.nanoTime().getAsLong();
             if (last == null || now - warnedNanos >= REMINDER_NANOS) {
@@ -106,6 +113,8 @@ public final class QuotaWarning {
                 environment.events().happened(warning(percent, quotaBytes));
             }
             last = new Measurement(percent, removed, now);
+        } catch (EtcdException tenantIsGone) {
+            last = null;
         } finally {
             measuring.set(false);
         }
@@ -128,6 +137,9 @@ public final class QuotaWarning {
                         ? "defragment, delete keys or raise quota-backend-bytes"
                         : "compact and defragment, and limit the history with"
                                 + " auto-compaction-retention";
+        if (engine instanceof TenantEngine) {
+            advice = "delete keys, or run metastore tenant set with --quota or --retention";
+        }
         return LogLine.warn(
                         ("the data takes %d %% of its quota, and writes stop at 100 %%;"
                                         + " %d %% of the keys' data is history: %s")

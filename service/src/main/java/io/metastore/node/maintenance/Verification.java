@@ -4,6 +4,7 @@ import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.log.LogLine;
 import io.metastore.node.admission.Alarms;
 import io.metastore.node.replication.Leadership;
+import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeEvents;
 import io.metastore.node.runtime.TaskScheduler;
@@ -13,10 +14,13 @@ import io.metastore.verification.Inconsistency;
 import io.metastore.verification.InconsistentDataException;
 import io.metastore.verification.InitialCheck;
 import io.metastore.verification.PeriodicCheck;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when members compare their data: when this member starts, and periodically while it
@@ -29,9 +33,8 @@ public final class Verification {
     private final Alarms alarms;
     private final NodeEvents events;
     private final TaskScheduler timer;
-    private final InitialCheck initial;
-    private final PeriodicCheck periodic;
-    private final CompactionCheck ofCompactions;
+    private final Checks own;
+    private Supplier<List<Checks>> tenants = List::of;
     private final AtomicBoolean running = new AtomicBoolean();
 
     public Verification(
@@ -45,9 +48,88 @@ public final class Verification {
         this.alarms = alarms;
         this.events = environment.events();
         this.timer = environment.timer();
-        this.initial = new InitialCheck(hashes, events::inconsistent);
-        this.periodic = new PeriodicCheck(hashes, this::found);
-        this.ofCompactions = new CompactionCheck(hashes, this::found);
+        this.own = new Checks(hashes, () -> "");
+    }
+
+    /** The comparisons of one tenant, which remember where the members last agreed. */
+    public final class Checks {
+        private final ClusterHashes hashes;
+        private final Supplier<String> tenant;
+        private final InitialCheck initial;
+        private final PeriodicCheck periodic;
+        private final CompactionCheck ofCompactions;
+
+        /**
+         * @param tenant tells the name; empty for "default"
+         */
+        public Checks(ClusterHashes hashes, Supplier<String> tenant) {
+            this.hashes = hashes;
+            this.tenant = tenant;
+            initial = new InitialCheck(hashes, found -> events.inconsistent(named(found)));
+            periodic = new PeriodicCheck(hashes, this::found);
+            ofCompactions = new CompactionCheck(hashes, this::found);
+        }
+
+        public ClusterHashes hashes() {
+            return hashes;
+        }
+
+        private String where() {
+            return tenant.get().isEmpty() ? "" : " in tenant " + tenant.get();
+        }
+
+        private Inconsistency named(Inconsistency found) {
+            return new Inconsistency(
+                    found.what() + where(), found.guilty(), found.own(), found.peers());
+        }
+
+        /** Whichever tenant it is in, wrong data is a fault of the member. */
+        private void found(Inconsistency inconsistency) {
+            events.inconsistent(named(inconsistency));
+            if (alarms.raised().stream()
+                    .noneMatch(alarm -> alarm.getAlarm() == AlarmType.CORRUPT)) {
+                events.happened(lastAgreement());
+            }
+            inconsistency.guilty().forEach(memberId -> alarms.raise(memberId, AlarmType.CORRUPT));
+        }
+
+        /** No repair takes back what a wrong member has told its clients. */
+        private LogLine lastAgreement() {
+            long revision = Math.max(periodic.agreedRevision(), ofCompactions.agreedRevision());
+            String since =
+                    revision == 0
+                            ? "this member has not seen all members agree since it started"
+                            : "all members last agreed at revision " + revision;
+            return LogLine.warn(since + where() + "; clients may have read wrong data since then")
+                    .fact("agreed-revision", revision);
+        }
+    }
+
+    /** Compares the other tenants too, one after the other. To be called before the start. */
+    public void includeTenants(Supplier<List<Checks>> present) {
+        tenants = present;
+    }
+
+    /** A tenant that cannot be compared, perhaps because it is gone, does not stop the others. */
+    private CompletionStage<Void> ofAll(Function<Checks, CompletionStage<Void>> check) {
+        CompletionStage<Void> all = check.apply(own);
+        for (Checks tenant : tenants.get()) {
+            all =
+                    all.exceptionally(Verification::unlessWrong)
+                            .thenComposeAsync(
+                                    before ->
+                                            check.apply(tenant)
+                                                    .exceptionally(Verification::unlessWrong),
+                                    timer);
+        }
+        return all;
+    }
+
+    private static @Nullable Void unlessWrong(Throwable failure) {
+        if (Failures.cause(failure) instanceof InconsistentDataException wrong) {
+            throw wrong;
+        }
+        return null;
     }
 
     /**
@@ -56,10 +138,12 @@ public final class Verification {
      */
     public void start() {
         if (settings.periodMillis() > 0) {
-            every(settings.periodMillis(), periodic::run);
+            every(settings.periodMillis(), () -> ofAll(checks -> checks.periodic.run()));
         }
         if (settings.ofCompactions()) {
-            every(settings.ofCompactionsPeriodMillis(), ofCompactions::run);
+            every(
+                    settings.ofCompactionsPeriodMillis(),
+                    () -> ofAll(checks -> checks.ofCompactions.run()));
         }
     }
 
@@ -71,7 +155,7 @@ public final class Verification {
     public void checkInitially() {
         if (settings.initially()) {
             try {
-                initial.run().toCompletableFuture().join();
+                ofAll(checks -> checks.initial.run()).toCompletableFuture().join();
             } catch (CompletionException e) {
                 throw e.getCause() instanceof InconsistentDataException wrong ? wrong : e;
             }
@@ -91,24 +175,5 @@ public final class Verification {
         if (leadership.isSelf() && running.compareAndSet(false, true)) {
             check.get().whenComplete((done, failure) -> running.set(false));
         }
-    }
-
-    private void found(Inconsistency inconsistency) {
-        events.inconsistent(inconsistency);
-        if (alarms.raised().stream().noneMatch(alarm -> alarm.getAlarm() == AlarmType.CORRUPT)) {
-            events.happened(lastAgreement());
-        }
-        inconsistency.guilty().forEach(memberId -> alarms.raise(memberId, AlarmType.CORRUPT));
-    }
-
-    /** No repair takes back what a wrong member has told its clients. */
-    private LogLine lastAgreement() {
-        long revision = Math.max(periodic.agreedRevision(), ofCompactions.agreedRevision());
-        String since =
-                revision == 0
-                        ? "this member has not seen all members agree since it started"
-                        : "all members last agreed at revision " + revision;
-        return LogLine.warn(since + "; clients may have read wrong data since then")
-                .fact("agreed-revision", revision);
     }
 }

@@ -19,6 +19,8 @@ import io.metastore.node.replication.LinearizableReads;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Lists and changes the members of the cluster. A change that gives or takes a vote is answered
@@ -31,6 +33,7 @@ public final class ClusterService {
     private final Headers headers;
     private final MemberListChanges changes;
     private final LearnerPromotion promotion;
+    private UnaryOperator<Member> shown = member -> member;
 
     ClusterService(
             ClusterView cluster,
@@ -43,6 +46,43 @@ public final class ClusterService {
         this.headers = headers;
         this.changes = changes;
         this.promotion = promotion;
+    }
+
+    /**
+     * The member list for the clients of another tenant. It has no peer URLs, and its client URLs
+     * have the tenant's first host name, so that clients which take their endpoints from it stay
+     * there.
+     */
+    public ClusterService ofTenant(Headers itsHeaders, Supplier<List<String>> hosts) {
+        var service = new ClusterService(cluster, reads, itsHeaders, changes, promotion);
+        service.shown =
+                member -> {
+                    List<String> names = hosts.get();
+                    List<String> urls =
+                            member.getClientURLsList().stream()
+                                    .map(
+                                            url ->
+                                                    names.isEmpty()
+                                                            ? url
+                                                            : url.replaceFirst(
+                                                                    "^(https?://)(\\[.*]|[^:/]*)",
+                                                                    "$1" + names.get(0)))
+                                    .distinct()
+                                    .toList();
+                    return member.toBuilder()
+                            .clearPeerURLs()
+                            .clearClientURLs()
+                            .addAllClientURLs(urls)
+                            .build();
+                };
+        return service;
+    }
+
+    /** The administrator stays a client of the members' own names. */
+    private List<Member> members(Caller caller) {
+        return caller.hasEntered()
+                ? cluster.members()
+                : cluster.members().stream().map(shown).toList();
     }
 
     /** The members, ascending by id. */
@@ -60,7 +100,7 @@ public final class ClusterService {
                                 unused ->
                                         MemberListResponse.newBuilder()
                                                 .setHeader(headers.apply(0))
-                                                .addAllMembers(cluster.members())
+                                                .addAllMembers(members(caller))
                                                 .build()));
     }
 
@@ -69,7 +109,7 @@ public final class ClusterService {
         return caller.permitted(
                 StatusRequest.getDefaultInstance(),
                 PermissionCheck::signedIn,
-                () -> CompletableFuture.completedFuture(cluster.members()));
+                () -> CompletableFuture.completedFuture(members(caller)));
     }
 
     /** Adds a member, which is to be started afterwards. It votes when it has caught up. */

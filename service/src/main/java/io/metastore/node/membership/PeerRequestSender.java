@@ -21,6 +21,8 @@ import io.metastore.peer.RaftMembershipResponse;
 import io.metastore.peer.RepairRequest;
 import io.metastore.peer.RepairResponse;
 import io.metastore.peer.RequestOutcome;
+import io.metastore.peer.TenantLoadsRequest;
+import io.metastore.peer.TenantLoadsResponse;
 import io.metastore.peer.TimelineRequest;
 import io.metastore.peer.TimelineResponse;
 import io.metastore.raft.Consensus;
@@ -42,7 +44,15 @@ public final class PeerRequestSender {
 
     private final Consensus consensus;
 
+    private final int tenant;
+
     public PeerRequestSender(Consensus consensus) {
+        this(consensus, 0);
+    }
+
+    /** Asks for the hashes, the traffic and the backups of the tenant with this number. */
+    public PeerRequestSender(Consensus consensus, int tenant) {
+        this.tenant = tenant;
         this.consensus = consensus;
     }
 
@@ -68,6 +78,14 @@ public final class PeerRequestSender {
                 memberId,
                 PeerRequest.newBuilder().setBackups(BackupsRequest.getDefaultInstance()),
                 BackupsResponse.parser(),
+                RESPONSE_MILLIS_MAX);
+    }
+
+    public CompletionStage<TenantLoadsResponse> tenantLoads(long memberId) {
+        return send(
+                memberId,
+                PeerRequest.newBuilder().setTenantLoads(TenantLoadsRequest.getDefaultInstance()),
+                TenantLoadsResponse.parser(),
                 RESPONSE_MILLIS_MAX);
     }
 
@@ -169,7 +187,8 @@ public final class PeerRequestSender {
     private <T> CompletionStage<T> send(
             long memberId, PeerRequest.Builder request, Parser<T> response, long timeoutMillis) {
         return consensus
-                .callMember(memberId, request.build().toByteArray(), timeoutMillis)
+                .callMember(
+                        memberId, request.setTenant(tenant).build().toByteArray(), timeoutMillis)
                 .thenApply(bytes -> parse(response, bytes));
     }
 

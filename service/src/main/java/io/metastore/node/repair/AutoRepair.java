@@ -62,9 +62,11 @@ public final class AutoRepair {
     /**
      * What a repair needs from other parts of the node.
      *
+     * @param hashes those of each tenant, with "default" first
      * @param level the level of the cluster
      */
-    public record Parts(Proposals proposals, ClusterHashes hashes, IntSupplier level) {}
+    public record Parts(
+            Proposals proposals, Supplier<List<ClusterHashes>> hashes, IntSupplier level) {}
 
     private record Doubt(long memberId, String obstacle, long untilNanos) {}
 
@@ -196,8 +198,8 @@ public final class AutoRepair {
             return refuse(id, doubt.obstacle());
         }
         // The alarm blocks all writes, and follows a comparison of its own.
-        return new RemainingCheck(parts.hashes())
-                .without(id, cluster.corruptMembers().contains(id))
+        return RemainingCheck.ofAll(
+                        parts.hashes().get(), id, cluster.corruptMembers().contains(id), timer)
                 .thenComposeAsync(result -> compared(request, result, began), timer);
     }
 

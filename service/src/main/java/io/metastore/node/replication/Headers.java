@@ -19,8 +19,14 @@ public final class Headers implements LongFunction<ResponseHeader> {
      * @param currentRevision the revision of the applied state
      */
     public Headers(Identity identity, Leadership leadership, LongSupplier currentRevision) {
-        this.clusterId = identity.clusterId();
-        this.memberId = identity.memberId();
+        this(identity.clusterId(), identity.memberId(), leadership, currentRevision);
+    }
+
+    /** The same with the cluster ID of a tenant. */
+    public Headers(
+            long clusterId, long memberId, Leadership leadership, LongSupplier currentRevision) {
+        this.clusterId = clusterId;
+        this.memberId = memberId;
         this.leadership = leadership;
         this.currentRevision = currentRevision;
         this.last = header(0, 0);

@@ -28,6 +28,10 @@ final class ProposalQueue {
         commandsMax = max;
     }
 
+    int commandsMax() {
+        return commandsMax;
+    }
+
     int size() {
         return waiting.size();
     }

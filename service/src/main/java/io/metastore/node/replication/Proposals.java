@@ -321,4 +321,14 @@ public final class Proposals implements Proposer {
     public void setWaitingMax(int max) {
         queue.setCommandsMax(max);
     }
+
+    /** How many commands may wait for a place in the log. */
+    public int waitingMax() {
+        return queue.commandsMax();
+    }
+
+    /** How large they may be together. */
+    public long waitingBytesMax() {
+        return limits.queuedBytesMax();
+    }
 }

@@ -4,6 +4,7 @@ import io.metastore.events.Timeline;
 import io.metastore.log.AuditLog;
 import io.metastore.log.LogLine;
 import io.metastore.verification.Inconsistency;
+import java.util.function.Supplier;
 
 /** Events that concern the process or its operators. Called on the node's own threads. */
 public interface NodeEvents {
@@ -18,6 +19,11 @@ public interface NodeEvents {
      * before it returns. May be called with the same level again.
      */
     default void levelMet(int level) {}
+
+    /** Tells the name of the tenant that the events are about; empty for "default". */
+    default Supplier<String> tenant() {
+        return () -> "";
+    }
 
     /** Where to write who did what. */
     default AuditLog auditLog() {

@@ -65,6 +65,16 @@ public final class NodeStats {
     }
 
     public void applied(Entry entry, EntryResult result) {
+        changed(result);
+        result.tenants().parts().forEach(part -> changed(part.result()));
+        for (int i = 0; i < result.outcomes().size(); i++) {
+            if (!(result.outcomes().get(i) instanceof Outcome.Refused)) {
+                count(entry.commands().get(i));
+            }
+        }
+    }
+
+    private void changed(EntryResult result) {
         for (Change change : result.changes()) {
             if (change.type() == EventType.PUT) {
                 puts.increment();
@@ -75,11 +85,6 @@ public final class NodeStats {
         }
         // Only deletions can be that many.
         deletes.add(result.changesLeftOut());
-        for (int i = 0; i < result.outcomes().size(); i++) {
-            if (!(result.outcomes().get(i) instanceof Outcome.Refused)) {
-                count(entry.commands().get(i));
-            }
-        }
         leasesExpired.add(result.expiredLeases());
     }
 

@@ -6,6 +6,7 @@ import io.metastore.apply.EntryResult;
 import io.metastore.engine.WriteBatch;
 import io.metastore.node.replication.Proposals;
 import io.metastore.watch.WatchHub;
+import java.util.function.Consumer;
 
 /**
  * Applies a committed entry in one write batch, then tells the watchers and the clients that wait
@@ -17,6 +18,7 @@ public final class EntryApplier {
     private final Proposals proposals;
     private final WatchHub watches;
     private final ApplyMeter meter;
+    private Consumer<EntryResult.Tenants> tenants = parts -> {};
 
     public EntryApplier(
             Stores stores,
@@ -29,6 +31,14 @@ public final class EntryApplier {
         this.proposals = proposals;
         this.watches = watches;
         this.meter = meter;
+    }
+
+    /**
+     * @param listener learns what an entry has done to other tenants, before its clients do
+     */
+    public EntryApplier includingTenants(Consumer<EntryResult.Tenants> listener) {
+        tenants = listener;
+        return this;
     }
 
     EntryResult apply(long index, long term, byte[] bytes) {
@@ -46,15 +56,17 @@ public final class EntryApplier {
                             meter.commands());
             meter.commit(batch);
         }
-        stores.standby().publish();
         meter.applied(entry, result);
-        notifyWatchers(result);
+        publish(stores, watches, result);
+        tenants.accept(result.tenants());
         proposals.applied(entry.proposerId(), entry.sequence(), result.outcomes());
         meter.finished(startNanos);
         return result;
     }
 
-    private void notifyWatchers(EntryResult result) {
+    /** Shows the committed result for one tenant to its requests and watchers. */
+    public static void publish(Stores stores, WatchHub watches, EntryResult result) {
+        stores.standby().publish();
         if (result.changesLeftOut() > 0) {
             watches.reset(stores.keys().revision());
         } else if (!result.changes().isEmpty()) {

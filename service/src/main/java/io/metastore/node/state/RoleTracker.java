@@ -1,9 +1,9 @@
 package io.metastore.node.state;
 
-import io.metastore.lease.LeaseStore;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.Leadership.Leader;
 import io.metastore.node.replication.LeaseClock;
+import java.util.function.LongSupplier;
 
 /**
  * Tells the rest of the node who leads, and sets the lease clock accordingly: a new leader's clock
@@ -12,27 +12,30 @@ import io.metastore.node.replication.LeaseClock;
 public final class RoleTracker {
     private final Leadership leadership;
     private final LeaseClock clock;
-    private final LeaseStore leases;
+    private final LongSupplier applied;
 
-    public RoleTracker(Leadership leadership, LeaseClock clock, LeaseStore leases) {
+    /**
+     * @param applied tells the lease clock in the applied state
+     */
+    public RoleTracker(Leadership leadership, LeaseClock clock, LongSupplier applied) {
         this.leadership = leadership;
         this.clock = clock;
-        this.leases = leases;
+        this.applied = applied;
     }
 
     /** The log may have moved the lease clock. */
     void applied() {
-        clock.applied(leases.clockMillis());
+        clock.applied(applied.getAsLong());
     }
 
     /** This member leads now, and has applied every entry of former terms. */
     void leadershipStarted(long term) {
-        clock.leadershipStarted(leases.clockMillis());
+        clock.leadershipStarted(applied.getAsLong());
         leadership.set(new Leader(leadership.leader().memberId(), term, true));
     }
 
     void leadershipStopped() {
-        clock.leadershipStopped(leases.clockMillis());
+        clock.leadershipStopped(applied.getAsLong());
         leadership.set(new Leader(0, leadership.leader().term(), false));
     }
 

@@ -6,6 +6,7 @@ import io.metastore.auth.AuthStore;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.StateStorage;
+import io.metastore.engine.TenantEngine;
 import io.metastore.lease.LeaseStore;
 import io.metastore.level.LevelStore;
 import io.metastore.member.MemberStore;
@@ -13,13 +14,33 @@ import io.metastore.metrics.Meters;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.standby.StandbyStore;
+import io.metastore.tenant.TenantStore;
 import io.metastore.watch.History;
 
-/** The replicated state: one store for each kind of data, all over one engine. */
-public record Stores(StateStorage storage, StateStores state) {
+/**
+ * The replicated state of one tenant: one store for each kind of data, all over one engine.
+ *
+ * @param storage that of the whole cluster
+ */
+public record Stores(StateStorage storage, Engine engine, StateStores state) {
     /** Opens the stores of an engine. */
     public static Stores of(StateStorage storage) {
-        return new Stores(storage, StateStores.of(storage.engine()));
+        return new Stores(storage, storage.engine(), StateStores.of(storage.engine()));
+    }
+
+    /** Opens the stores of another tenant. */
+    public Stores ofTenant(int number, Runnable flush) {
+        var rows = new TenantEngine(storage.engine(), number, flush);
+        return new Stores(storage, rows, state.ofTenant(rows));
+    }
+
+    public TenantStore tenants() {
+        return state.tenants();
+    }
+
+    /** The lease clock of the last entry that has moved any. */
+    public long clockMillis() {
+        return Math.max(leases().clockMillis(), tenants().clockMillis());
     }
 
     public MvccStore keys() {
@@ -54,10 +75,6 @@ public record Stores(StateStorage storage, StateStores state) {
     /** The history of keys, for watchers. */
     public History history(CorruptionGuard guard) {
         return new StoreHistory(keys(), guard);
-    }
-
-    public Engine engine() {
-        return storage.engine();
     }
 
     public void measure(Meters meters) {

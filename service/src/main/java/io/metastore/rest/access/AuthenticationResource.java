@@ -5,7 +5,6 @@ import static io.metastore.rest.resource.Resources.uni;
 import io.metastore.api.etcdserverpb.AuthDisableRequest;
 import io.metastore.api.etcdserverpb.AuthEnableRequest;
 import io.metastore.api.etcdserverpb.AuthStatusRequest;
-import io.metastore.node.Node;
 import io.metastore.node.auth.AuthService;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.AtRevision;
@@ -25,16 +24,14 @@ public final class AuthenticationResource {
 
     public record Authentication(boolean enabled) {}
 
-    private final AuthService service;
-
-    public AuthenticationResource(Node node) {
-        service = node.tenant().authentication().service();
+    private static AuthService service(Call call) {
+        return call.tenant().authentication().service();
     }
 
     @GET
     @Operation(summary = "Whether clients must sign in.")
     public Uni<AtRevision<Authentication>> getAuthentication(@Context Call call) {
-        return uni(service.status(AuthStatusRequest.getDefaultInstance(), call.caller()))
+        return uni(service(call).status(AuthStatusRequest.getDefaultInstance(), call.caller()))
                 .map(
                         status ->
                                 AtRevision.of(
@@ -48,9 +45,9 @@ public final class AuthenticationResource {
     public Uni<AtRevision<Authentication>> changeAuthentication(Wanted wanted, @Context Call call) {
         var changed = new Authentication(wanted.enabled());
         return wanted.enabled()
-                ? uni(service.enable(AuthEnableRequest.getDefaultInstance(), call.caller()))
+                ? uni(service(call).enable(AuthEnableRequest.getDefaultInstance(), call.caller()))
                         .map(done -> AtRevision.of(done.getHeader(), changed))
-                : uni(service.disable(AuthDisableRequest.getDefaultInstance(), call.caller()))
+                : uni(service(call).disable(AuthDisableRequest.getDefaultInstance(), call.caller()))
                         .map(done -> AtRevision.of(done.getHeader(), changed));
     }
 }

@@ -12,7 +12,6 @@ import io.metastore.api.etcdserverpb.AuthRoleGetRequest;
 import io.metastore.api.etcdserverpb.AuthRoleGrantPermissionRequest;
 import io.metastore.api.etcdserverpb.AuthRoleRevokePermissionRequest;
 import io.metastore.input.Range;
-import io.metastore.node.Node;
 import io.metastore.node.auth.AuthService;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.problem.ProblemCode;
@@ -52,10 +51,8 @@ public final class RoleResource {
             @Nullable ByteString end,
             @Schema(enumeration = {"readwrite", "read", "write"}) @Nullable String type) {}
 
-    private final AuthService service;
-
-    public RoleResource(Node node) {
-        service = node.tenant().authentication().service();
+    private static AuthService service(Call call) {
+        return call.tenant().authentication().service();
     }
 
     @GET
@@ -64,7 +61,7 @@ public final class RoleResource {
     @Parameter(name = "limit", in = QUERY)
     @Parameter(name = "continue", in = QUERY)
     public Uni<AtRevision<Items<RolePermissions>>> listRoles(@Context Call call) {
-        return uni(service.rolePage(Pages.request(call), call.caller()))
+        return uni(service(call).rolePage(Pages.request(call), call.caller()))
                 .map(page -> Pages.of(page, Role::getName, RoleResource::shown));
     }
 
@@ -78,7 +75,8 @@ public final class RoleResource {
     @Operation(summary = "Adds a role that permits nothing yet.")
     public Uni<AtRevision<RolePermissions>> addRole(NewRole role, @Context Call call) {
         var request = AuthRoleAddRequest.newBuilder().setName(role.name()).build();
-        return uni(service.roleAdd(request, call.caller())).chain(() -> getRole(role.name(), call));
+        return uni(service(call).roleAdd(request, call.caller()))
+                .chain(() -> getRole(role.name(), call));
     }
 
     @GET
@@ -87,7 +85,7 @@ public final class RoleResource {
     public Uni<AtRevision<RolePermissions>> getRole(
             @PathParam("name") String name, @Context Call call) {
         var request = AuthRoleGetRequest.newBuilder().setRole(name).build();
-        return uni(service.roleGet(request, call.caller()))
+        return uni(service(call).roleGet(request, call.caller()))
                 .map(
                         role ->
                                 AtRevision.of(
@@ -100,7 +98,7 @@ public final class RoleResource {
     @Operation(summary = "Deletes a role, and takes it from all users.")
     public Uni<AtRevision<Deleted>> deleteRole(@PathParam("name") String name, @Context Call call) {
         var request = AuthRoleDeleteRequest.newBuilder().setRole(name).build();
-        return uni(service.roleDelete(request, call.caller()))
+        return uni(service(call).roleDelete(request, call.caller()))
                 .map(done -> AtRevision.of(done.getHeader(), new Deleted(name)));
     }
 
@@ -128,7 +126,7 @@ public final class RoleResource {
                         .setKey(range.key())
                         .setRangeEnd(range.end());
         var request = AuthRoleGrantPermissionRequest.newBuilder().setName(name).setPerm(permission);
-        return uni(service.roleGrantPermission(request.build(), call.caller()))
+        return uni(service(call).roleGrantPermission(request.build(), call.caller()))
                 .chain(() -> getRole(name, call));
     }
 
@@ -151,7 +149,7 @@ public final class RoleResource {
                         .setRole(name)
                         .setKey(range.key())
                         .setRangeEnd(range.end());
-        return uni(service.roleRevokePermission(request.build(), call.caller()))
+        return uni(service(call).roleRevokePermission(request.build(), call.caller()))
                 .chain(() -> getRole(name, call));
     }
 }

@@ -11,7 +11,6 @@ import io.metastore.api.etcdserverpb.AuthUserDeleteRequest;
 import io.metastore.api.etcdserverpb.AuthUserGetRequest;
 import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.metastore.api.etcdserverpb.AuthUserRevokeRoleRequest;
-import io.metastore.node.Node;
 import io.metastore.node.auth.AuthService;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.Parameters;
@@ -47,10 +46,8 @@ public final class UserResource {
     @Schema(requiredProperties = "role", examples = "{\"role\": \"app\"}")
     public record GivenRole(String role) {}
 
-    private final AuthService service;
-
-    public UserResource(Node node) {
-        service = node.tenant().authentication().service();
+    private static AuthService service(Call call) {
+        return call.tenant().authentication().service();
     }
 
     @GET
@@ -61,7 +58,7 @@ public final class UserResource {
     @Parameter(name = "continue", in = QUERY)
     public Uni<AtRevision<Items<UserRoles>>> listUsers(@Context Call call) {
         String role = Objects.requireNonNullElse(call.parameters().text("role"), "");
-        return uni(service.userPage(Pages.request(call), role, call.caller()))
+        return uni(service(call).userPage(Pages.request(call), role, call.caller()))
                 .map(page -> Pages.of(page, User::getName, UserResource::shown));
     }
 
@@ -79,7 +76,7 @@ public final class UserResource {
                         .setPassword(Objects.requireNonNullElse(user.password(), ""))
                         .setOptions(
                                 UserAddOptions.newBuilder().setNoPassword(user.password() == null));
-        return uni(service.userAdd(request.build(), call.caller()))
+        return uni(service(call).userAdd(request.build(), call.caller()))
                 .chain(() -> getUser(user.name(), call));
     }
 
@@ -88,7 +85,7 @@ public final class UserResource {
     @Operation(summary = "The roles of a user. Everybody may ask for the own ones.")
     public Uni<AtRevision<UserRoles>> getUser(@PathParam("name") String name, @Context Call call) {
         var request = AuthUserGetRequest.newBuilder().setName(name).build();
-        return uni(service.userGet(request, call.caller()))
+        return uni(service(call).userGet(request, call.caller()))
                 .map(
                         user ->
                                 AtRevision.of(
@@ -101,7 +98,7 @@ public final class UserResource {
     @Operation(summary = "Deletes a user. Its sessions end.")
     public Uni<AtRevision<Deleted>> deleteUser(@PathParam("name") String name, @Context Call call) {
         var request = AuthUserDeleteRequest.newBuilder().setName(name).build();
-        return uni(service.userDelete(request, call.caller()))
+        return uni(service(call).userDelete(request, call.caller()))
                 .map(done -> AtRevision.of(done.getHeader(), new Deleted(name)));
     }
 
@@ -114,7 +111,7 @@ public final class UserResource {
                 AuthUserChangePasswordRequest.newBuilder()
                         .setName(name)
                         .setPassword(body.password());
-        return uni(service.userChangePassword(request.build(), call.caller()))
+        return uni(service(call).userChangePassword(request.build(), call.caller()))
                 .chain(() -> getUser(name, call));
     }
 
@@ -124,7 +121,7 @@ public final class UserResource {
     public Uni<AtRevision<UserRoles>> grantRole(
             @PathParam("name") String name, GivenRole body, @Context Call call) {
         var request = AuthUserGrantRoleRequest.newBuilder().setUser(name).setRole(body.role());
-        return uni(service.userGrantRole(request.build(), call.caller()))
+        return uni(service(call).userGrantRole(request.build(), call.caller()))
                 .chain(() -> getUser(name, call));
     }
 
@@ -139,7 +136,7 @@ public final class UserResource {
             throw Parameters.invalid("role", "is missing");
         }
         var request = AuthUserRevokeRoleRequest.newBuilder().setName(name).setRole(role);
-        return uni(service.userRevokeRole(request.build(), call.caller()))
+        return uni(service(call).userRevokeRole(request.build(), call.caller()))
                 .chain(() -> getUser(name, call));
     }
 }

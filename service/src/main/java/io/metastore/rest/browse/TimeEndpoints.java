@@ -115,6 +115,7 @@ public final class TimeEndpoints {
                                     call.variable(),
                                     parameters.with(revision, chosen),
                                     call.caller(),
+                                    call.tenant(),
                                     call.bodyBytesMax());
                         });
     }

@@ -7,8 +7,6 @@ import io.metastore.api.etcdserverpb.AlarmRequest;
 import io.metastore.api.etcdserverpb.AlarmRequest.AlarmAction;
 import io.metastore.api.etcdserverpb.AlarmResponse;
 import io.metastore.input.Ids;
-import io.metastore.node.Node;
-import io.metastore.node.maintenance.MaintenanceService;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.Items;
 import io.smallrye.mutiny.Multi;
@@ -24,12 +22,6 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Path("/alarms")
 public final class AlarmResource {
     public record Alarm(String alarm, String member) {}
-
-    private final MaintenanceService maintenance;
-
-    public AlarmResource(Node node) {
-        maintenance = node.services().maintenance();
-    }
 
     @GET
     @Operation(summary = "The raised alarms.")
@@ -55,12 +47,13 @@ public final class AlarmResource {
                         .setAction(AlarmAction.DEACTIVATE)
                         .setAlarm(alarm.getAlarm())
                         .setMemberID(alarm.getMemberID());
-        return uni(maintenance.alarm(request.build(), call.caller()));
+        return uni(call.tenant().member().maintenance().alarm(request.build(), call.caller()));
     }
 
     private Uni<List<AlarmMember>> raised(Call call) {
         var request = AlarmRequest.newBuilder().setAction(AlarmAction.GET).build();
-        return uni(maintenance.alarm(request, call.caller())).map(AlarmResponse::getAlarmsList);
+        return uni(call.tenant().member().maintenance().alarm(request, call.caller()))
+                .map(AlarmResponse::getAlarmsList);
     }
 
     private static Items<Alarm> items(List<AlarmMember> alarms) {

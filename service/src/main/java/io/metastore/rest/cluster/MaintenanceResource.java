@@ -72,7 +72,7 @@ public final class MaintenanceResource {
                 CompactionRequest.newBuilder()
                         .setRevision(body.revision())
                         .setPhysical(body.physical());
-        return uni(node.tenant().compactions().compact(request.build(), call.caller()))
+        return uni(call.tenant().compactions().compact(request.build(), call.caller()))
                 .map(done -> AtRevision.of(done.getHeader(), new Compacted(body.revision())));
     }
 

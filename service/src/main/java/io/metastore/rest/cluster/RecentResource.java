@@ -133,7 +133,7 @@ public final class RecentResource {
                     "From all members that respond. Each keeps the last report for up to 16"
                             + " locations for a day. Only for the roles root and metastore-observer.")
     public Uni<ContinuousBackups> listRecentBackups(@Context Call call) {
-        return uni(node.services().backupReports().read(call.caller()))
+        return uni(call.tenant().member().backupReports().read(call.caller()))
                 .map(
                         all ->
                                 new ContinuousBackups(

@@ -8,6 +8,7 @@ import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.input.Ids;
 import io.metastore.node.Node;
+import io.metastore.node.Tenant;
 import io.metastore.rest.cluster.MemberStates.MemberWithState;
 import io.metastore.rest.cluster.MemberStates.Program;
 import io.metastore.rest.exchange.Call;
@@ -32,7 +33,12 @@ public final class StatusResource {
             long revision,
             long compactRevision,
             ClusterStatus cluster,
-            OwnStatus member) {}
+            OwnStatus member,
+            @Schema(
+                            description =
+                                    "Missing in the tenant default. Other tenants see no list of members.")
+                    @JsonInclude(JsonInclude.Include.NON_NULL)
+                    @Nullable String tenant) {}
 
     @Schema(description = "While targetLevel is higher than level, an upgrade is not finished.")
     public record ClusterStatus(
@@ -70,34 +76,36 @@ public final class StatusResource {
     @GET
     @Operation(summary = "The cluster and this member, as far as this member knows.")
     public Uni<AtRevision<Status>> getEnvelopedStatus(@Context Call call) {
-        return uni(node.services().cluster().knownMembers(call.caller())).map(this::status);
+        return uni(call.tenant().member().cluster().knownMembers(call.caller()))
+                .map(members -> status(call.tenant(), members));
     }
 
-    private AtRevision<Status> status(List<Member> members) {
-        StatusResponse own = node.services().maintenance().status();
+    private AtRevision<Status> status(Tenant tenant, List<Member> members) {
+        StatusResponse own = tenant.member().maintenance().status();
         var cluster =
                 new ClusterStatus(
                         Ids.text(own.getHeader().getClusterId()),
                         own.getLeader() == 0 ? null : Ids.text(own.getLeader()),
                         own.getRaftTerm(),
-                        states.of(members).toList(),
+                        tenant.isDefault() ? states.of(members).toList() : List.of(),
                         states.highest(members, VersionResponse::getLevel),
                         states.highest(members, known -> known.getProgram().getHighestLevel()),
-                        StandbyJson.of(node.tenant().standby().status().now()));
+                        StandbyJson.of(tenant.standby().status().now()));
         return AtRevision.of(
                 own.getHeader(),
                 new Status(
                         own.getErrorsCount() == 0,
                         own.getErrorsList(),
                         own.getHeader().getRevision(),
-                        Math.max(0, node.tenant().compactRevision()),
+                        Math.max(0, tenant.compactRevision()),
                         cluster,
-                        member(own)));
+                        member(tenant, own),
+                        tenant.isDefault() ? null : tenant.name()));
     }
 
-    private OwnStatus member(StatusResponse own) {
+    private OwnStatus member(Tenant tenant, StatusResponse own) {
         long id = own.getHeader().getMemberId();
-        OptionalInt history = node.tenant().maintenance().quotaWarning().historyPercent();
+        OptionalInt history = tenant.maintenance().quotaWarning().historyPercent();
         VersionResponse version = node.services().upgrades().version();
         return new OwnStatus(
                 Ids.text(id),

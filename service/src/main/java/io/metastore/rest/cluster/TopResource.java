@@ -6,7 +6,6 @@ import static org.eclipse.microprofile.openapi.annotations.enums.ParameterIn.QUE
 import com.google.protobuf.ByteString;
 import io.metastore.api.admin.SpaceRequest;
 import io.metastore.api.admin.TopRequest;
-import io.metastore.node.Node;
 import io.metastore.node.top.TopLimits;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.Parameters;
@@ -31,12 +30,6 @@ public final class TopResource {
     private static final List<String> ORDERS =
             List.of("share", "requests", "writes", "bytes", "events");
     private static final int MILLIS_PER_SECOND = 1000;
-
-    private final Node node;
-
-    public TopResource(Node node) {
-        this.node = node;
-    }
 
     @GET
     @Operation(
@@ -79,7 +72,8 @@ public final class TopResource {
                         .setClient(Objects.requireNonNullElse(given.text("client"), ""))
                         .setLimit(limit(given))
                         .setPrefix(prefix(given));
-        return uni(node.services().top().top(request.build(), call.caller())).map(TopJson::of);
+        return uni(call.tenant().member().top().top(request.build(), call.caller()))
+                .map(TopJson::of);
     }
 
     @GET
@@ -99,7 +93,7 @@ public final class TopResource {
     public Uni<TopSpace> getTopSpace(@Context Call call) {
         Parameters given = call.parameters();
         var request = SpaceRequest.newBuilder().setLimit(limit(given)).setPrefix(prefix(given));
-        return uni(node.tenant().space().space(request.build(), call.caller())).map(TopJson::of);
+        return uni(call.tenant().space().space(request.build(), call.caller())).map(TopJson::of);
     }
 
     private static int intervalMillis(Parameters given) {

@@ -2,6 +2,7 @@ package io.metastore.rest.exchange;
 
 import com.google.protobuf.ByteString;
 import io.metastore.input.JsonInput;
+import io.metastore.node.Tenant;
 import io.metastore.node.access.Caller;
 import io.metastore.rest.problem.ProblemCode;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param variable the variable part of the path, still percent-encoded
  * @param caller the client behind the request
+ * @param tenant where the caller acts
  * @param bodyBytesMax the largest value that can be stored
  */
 public record Call(
@@ -21,6 +23,7 @@ public record Call(
         String variable,
         Parameters parameters,
         Caller caller,
+        Tenant tenant,
         int bodyBytesMax) {
     /** JSON is longer than what it says: base64 adds a third, and names and quotes come on top. */
     private static final long JSON_GROWTH = 2;

@@ -40,6 +40,7 @@ public final class Exchange {
     private final LongSupplier revision;
     private final MessageWork largeWork;
     private RequestTrace trace = RequestTrace.NONE;
+    private String tenant = "";
 
     /**
      * @param revision the present revision of the store
@@ -94,6 +95,15 @@ public final class Exchange {
 
     public String requestId() {
         return requestId;
+    }
+
+    /** The name of the tenant that the request is for; empty for "default". */
+    public String tenant() {
+        return tenant;
+    }
+
+    public void isFor(String name) {
+        tenant = name;
     }
 
     public void traceWith(RequestTrace sampled) {

@@ -12,6 +12,7 @@ import io.metastore.rest.problem.EtcdProblems;
 import io.metastore.rest.problem.Problem;
 import io.metastore.rest.problem.ProblemCode;
 import io.metastore.rest.problem.ProblemException;
+import io.metastore.tenant.TenantRules;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import java.io.IOException;
@@ -36,6 +37,16 @@ public record Failed(Problem problem) implements Reply {
         }
         if (cause instanceof InvalidInputException invalid) {
             return new Failed(Problem.of(ProblemCode.INVALID_ARGUMENT, invalid.reason()));
+        }
+        if (cause instanceof TenantRules.Rejected rejected) {
+            ProblemCode code =
+                    switch (rejected.kind()) {
+                        case INVALID -> ProblemCode.INVALID_ARGUMENT;
+                        case NOT_FOUND -> ProblemCode.TENANT_NOT_FOUND;
+                        case EXISTS -> ProblemCode.EXISTS;
+                        case CONFLICT, NONE, UNRECOGNIZED -> ProblemCode.FAILED_PRECONDITION;
+                    };
+            return new Failed(Problem.of(code, String.valueOf(rejected.getMessage())));
         }
         if (cause instanceof EtcdException known) {
             return new Failed(EtcdProblems.of(known.error()));

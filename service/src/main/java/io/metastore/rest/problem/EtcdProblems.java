@@ -80,7 +80,7 @@ public final class EtcdProblems {
                     ProblemCode.UNAUTHENTICATED;
             case NO_LEADER, LEADER_CHANGED, UNHEALTHY -> ProblemCode.NO_LEADER;
             case NOT_SUPPORTED_FOR_LEARNER -> ProblemCode.LEARNER;
-            case STOPPED -> ProblemCode.DRAINING;
+            case STOPPED, TENANT_GONE -> ProblemCode.DRAINING;
             case CORRUPT -> ProblemCode.CORRUPT;
             case MEMBER_NOT_ENOUGH_STARTED,
                     TOKEN_KEY_VERIFY_ONLY,

@@ -29,15 +29,25 @@ final class RecordInput {
                 switch (field.getType().getSimpleName()) {
                     case "String" -> input.text(name);
                     case "ByteString" -> input.bytes(name);
-                    case "List" -> input.texts(name);
+                    case "List" -> isNullable(field) && !input.has(name) ? null : input.texts(name);
                     case "long" -> input.number(name, 0);
                     case "boolean" -> input.flag(name);
+                    case "Long" -> input.has(name) ? input.number(name, 0) : null;
                     case "Boolean" -> input.has(name) ? input.flag(name) : null;
-                    default -> throw new IllegalStateException("cannot read " + field);
+                    default -> {
+                        if (!field.getType().isRecord()) {
+                            throw new IllegalStateException("cannot read " + field);
+                        }
+                        yield input.has(name) ? read(field.getType(), input.object(name)) : null;
+                    }
                 };
-        if (value == null && !field.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
+        if (value == null && !isNullable(field)) {
             throw input.invalid(name, "is missing");
         }
         return value;
+    }
+
+    private static boolean isNullable(RecordComponent field) {
+        return field.getAnnotatedType().isAnnotationPresent(Nullable.class);
     }
 }

@@ -24,6 +24,7 @@ public final class BrowserRules {
 
     private final Set<String> origins;
     private final Set<String> hosts;
+    private boolean anyHost;
 
     /**
      * @param origins pages that may use this interface
@@ -33,6 +34,12 @@ public final class BrowserRules {
         this.origins = withoutAll(origins);
         this.hosts = new HashSet<>();
         withoutAll(hosts).forEach(host -> this.hosts.add(host.toLowerCase(Locale.ROOT)));
+    }
+
+    /** For a tenant, whose host name has been checked when it was chosen. */
+    public BrowserRules withAnyHost() {
+        anyHost = true;
+        return this;
     }
 
     private static Set<String> withoutAll(Set<String> names) {
@@ -45,7 +52,7 @@ public final class BrowserRules {
     void check(HttpServerRequest request) {
         @Nullable HostAndPort authority = request.authority();
         String host = authority == null ? "" : authority.host();
-        if (!request.isSSL() && !isOwnHost(host)) {
+        if (!request.isSSL() && !anyHost && !isOwnHost(host)) {
             throw ProblemCode.HOST.exception("host \"" + host + "\" is not known here");
         }
         if (!READS.contains(request.method()) && isForeignPage(request, authority)) {

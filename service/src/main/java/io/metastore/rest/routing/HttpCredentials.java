@@ -7,7 +7,7 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** What a request says about its sender. */
-final class HttpCredentials {
+public final class HttpCredentials {
     private HttpCredentials() {}
 
     /**
@@ -15,7 +15,7 @@ final class HttpCredentials {
      *
      * @param certificateUsers whether the common name of a client's certificate is the user
      */
-    static Credentials of(HttpServerRequest request, boolean certificateUsers) {
+    public static Credentials of(HttpServerRequest request, boolean certificateUsers) {
         return Credentials.of(
                 SessionCookie.token(request),
                 request.getHeader("Authorization"),

@@ -26,6 +26,9 @@ public final class RequestSpans implements RequestObserver {
         if (span != null) {
             span.describe("http.request.method", method);
             span.describe("http.route", route.template());
+            if (!exchange.tenant().isEmpty()) {
+                span.describe("metastore.tenant", exchange.tenant());
+            }
             exchange.traceWith(span);
             exchange.routing().addEndHandler(ended -> end(span, exchange.request().response()));
         }

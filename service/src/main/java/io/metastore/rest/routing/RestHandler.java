@@ -2,6 +2,7 @@ package io.metastore.rest.routing;
 
 import io.metastore.message.EventLoops;
 import io.metastore.message.MessageWork;
+import io.metastore.node.Tenant;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.Origin;
@@ -20,6 +21,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +34,7 @@ public final class RestHandler implements Handler<RoutingContext> {
 
     private final RouteTable routes;
     private final BrowserRules browsers;
-    private final Callers callers;
+    private final Function<Route, Scope> scopes;
     private final List<RequestObserver> observers;
     private final MemberFacts member;
 
@@ -50,15 +52,21 @@ public final class RestHandler implements Handler<RoutingContext> {
             LongSupplier revision,
             MessageWork largeWork) {}
 
+    /** Where a request is carried out, and who tells its sender. */
+    public record Scope(Tenant tenant, Callers callers) {}
+
+    /**
+     * @param scopes may throw, if the clients of this handler must not use a route
+     */
     public RestHandler(
             RouteTable routes,
             BrowserRules browsers,
-            Callers callers,
+            Function<Route, Scope> scopes,
             List<RequestObserver> observers,
             MemberFacts member) {
         this.routes = routes;
         this.browsers = browsers;
-        this.callers = callers;
+        this.scopes = scopes;
         this.observers = List.copyOf(observers);
         this.member = member;
     }
@@ -97,10 +105,12 @@ public final class RestHandler implements Handler<RoutingContext> {
             return CompletableFuture.completedFuture(options(routes.allowed(path)));
         }
         RouteTable.Match match = routes.find(request.method(), path);
+        Scope scope = scopes.apply(match.route());
+        exchange.isFor(scope.tenant().isDefault() ? "" : scope.tenant().name());
         observe(exchange, match.route());
         Parameters parameters =
                 Parameters.parse(exchange.target().query(), match.route().parameters());
-        return caller(exchange, match.route())
+        return caller(exchange, match.route(), scope.callers())
                 .thenCompose(
                         caller ->
                                 match.route()
@@ -111,6 +121,7 @@ public final class RestHandler implements Handler<RoutingContext> {
                                                         match.variable(),
                                                         parameters,
                                                         caller,
+                                                        scope.tenant(),
                                                         member.bodyBytesMax())));
     }
 
@@ -140,7 +151,7 @@ public final class RestHandler implements Handler<RoutingContext> {
         };
     }
 
-    private CompletionStage<Caller> caller(Exchange exchange, Route route) {
+    private CompletionStage<Caller> caller(Exchange exchange, Route route, Callers callers) {
         SocketAddress remote = exchange.request().remoteAddress();
         Origin origin =
                 new Origin(remote == null ? "" : remote.toString(), "rest", exchange.trace());

@@ -4,8 +4,6 @@ import static io.metastore.rest.resource.Resources.uni;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
-import io.metastore.node.Node;
-import io.metastore.node.auth.Authentication;
 import io.metastore.rest.access.Granted;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.Empty;
@@ -36,18 +34,12 @@ public final class SessionResource {
             examples = "{\"name\": \"app\", \"password\": \"secret\"}")
     public record SignIn(ByteString name, ByteString password) {}
 
-    private final Authentication authentication;
-
-    public SessionResource(Node node) {
-        authentication = node.tenant().authentication();
-    }
-
     @GET
     @Operation(summary = "As whom the client acts, and what it may do.")
     public Uni<Session> getSession(@Context Call call) {
         String name = call.caller().principal().user();
         String user = name.isEmpty() ? null : name;
-        return uni(authentication.service().access(call.caller()))
+        return uni(call.tenant().authentication().service().access(call.caller()))
                 .map(
                         may ->
                                 new Session(
@@ -65,7 +57,10 @@ public final class SessionResource {
                 AuthenticateRequest.newBuilder()
                         .setName(body.name().toStringUtf8())
                         .setPassword(body.password().toStringUtf8());
-        return uni(authentication.signIn().authenticate(request.build(), call.caller()))
+        return uni(call.tenant()
+                        .authentication()
+                        .signIn()
+                        .authenticate(request.build(), call.caller()))
                 .map(response -> cookie(call, response.getToken()));
     }
 

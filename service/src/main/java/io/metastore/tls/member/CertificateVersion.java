@@ -1,5 +1,6 @@
 package io.metastore.tls.member;
 
+import io.metastore.tls.AuthorityIndex;
 import io.metastore.tls.ClientContext;
 import io.metastore.tls.FileContents;
 import io.metastore.tls.Identity;
@@ -9,9 +10,11 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
@@ -21,18 +24,26 @@ import javax.net.ssl.SSLException;
  *
  * @param start when the last certificate becomes valid
  * @param expiry when the first certificate expires
+ * @param certificate what the member presents as a server
  */
-record CertificateVersion(SslContext server, SslContext client, Instant start, Instant expiry) {
+record CertificateVersion(
+        SslContext server,
+        SslContext client,
+        Instant start,
+        Instant expiry,
+        PeerTrust trust,
+        X509Certificate certificate) {
     private static final String[] NO_PROTOCOLS = {};
 
     /**
      * @throws UnusableCertificateException naming the file that cannot be used
      */
-    static CertificateVersion of(TlsSettings settings, FileContents contents) {
+    static CertificateVersion of(
+            TlsSettings settings, FileContents contents, Supplier<AuthorityIndex> ofTenants) {
         Identity server = Identity.of(settings.server().orElseThrow(), contents);
         Identity client =
                 settings.client().map(files -> Identity.of(files, contents)).orElse(server);
-        PeerTrust trust = PeerTrust.of(settings.trust(), contents);
+        PeerTrust trust = PeerTrust.of(settings.trust(), contents).alsoTrusting(ofTenants);
         try {
             return new CertificateVersion(
                     ServerContext.of(server, trust, settings),
@@ -42,7 +53,9 @@ record CertificateVersion(SslContext server, SslContext client, Instant start, I
                             .orElseThrow(),
                     Stream.of(server.expiry(), client.expiry())
                             .min(Comparator.naturalOrder())
-                            .orElseThrow());
+                            .orElseThrow(),
+                    trust,
+                    server.chain().get(0));
         } catch (SSLException | IllegalArgumentException e) {
             throw new UnusableCertificateException(
                     "%s cannot be used: %s"

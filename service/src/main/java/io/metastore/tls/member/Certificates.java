@@ -2,11 +2,14 @@ package io.metastore.tls.member;
 
 import io.metastore.jdk.Threads;
 import io.metastore.log.LogLine;
+import io.metastore.tls.AuthorityIndex;
 import io.metastore.tls.FileContents;
+import io.metastore.tls.PeerTrust;
 import io.metastore.tls.UnusableCertificateException;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.concurrent.Executor;
@@ -14,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.jboss.logging.Logger;
 
@@ -36,6 +40,7 @@ public final class Certificates implements AutoCloseable {
 
     private volatile CertificateVersion current;
     private volatile String problem = "";
+    private volatile Supplier<TenantClients> tenants = () -> TenantClients.NONE;
 
     /** The files that {@code current} was made from. Only for {@link #refresh}. */
     private FileContents used;
@@ -49,7 +54,7 @@ public final class Certificates implements AutoCloseable {
         this.clock = clock;
         this.used = FileContents.read(settings.files());
         this.latest = used;
-        this.current = CertificateVersion.of(settings, used);
+        this.current = versionOf(used);
         report("");
     }
 
@@ -75,7 +80,8 @@ public final class Certificates implements AutoCloseable {
      * @throws UnusableCertificateException naming the file that cannot be used
      */
     public static void check(TlsSettings settings) {
-        CertificateVersion.of(settings, FileContents.read(settings.files()));
+        CertificateVersion.of(
+                settings, FileContents.read(settings.files()), () -> AuthorityIndex.EMPTY);
     }
 
     /** A new engine for a connection that another program has opened. */
@@ -110,7 +116,37 @@ public final class Certificates implements AutoCloseable {
      */
     public SslContext serverContext(
             Function<String, Executor> handshakes, HandshakeObserver observer) {
-        return new CurrentServerContext(() -> current.server(), handshakes, observer);
+        return new CurrentServerContext(
+                () -> current.server(),
+                engine -> tenants.get().adjust(engine),
+                handshakes,
+                observer);
+    }
+
+    private CertificateVersion versionOf(FileContents files) {
+        return CertificateVersion.of(settings, files, () -> tenants.get().authorities());
+    }
+
+    /**
+     * Lets the clients of tenants through the handshakes of {@link #serverContext}. Never for
+     * peers.
+     */
+    public void admit(Supplier<TenantClients> present) {
+        tenants = present;
+    }
+
+    /** Whether the settings ask those who connect for a certificate. */
+    public boolean needsCertificates() {
+        return settings.trust().fromClients();
+    }
+
+    public PeerTrust trust() {
+        return current.trust();
+    }
+
+    /** What the member presents to those who connect. */
+    public X509Certificate own() {
+        return current.certificate();
     }
 
     /** How the certificates are now. */
@@ -139,7 +175,7 @@ public final class Certificates implements AutoCloseable {
     }
 
     private void take(FileContents files) {
-        CertificateVersion next = CertificateVersion.of(settings, files);
+        CertificateVersion next = versionOf(files);
         Instant time = clock.instant();
         if (next.expiry().isBefore(time) || next.start().isAfter(time)) {
             throw new UnusableCertificateException(

@@ -6,6 +6,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -14,14 +15,17 @@ import javax.net.ssl.SSLSessionContext;
 /** Passes each new connection to the context that is current when it arrives. Any thread. */
 final class CurrentServerContext extends SslContext {
     private final Supplier<SslContext> current;
+    private final Consumer<SSLEngine> adjustment;
     private final Function<String, Executor> handshakes;
     private final HandshakeObserver observer;
 
     CurrentServerContext(
             Supplier<SslContext> current,
+            Consumer<SSLEngine> adjustment,
             Function<String, Executor> handshakes,
             HandshakeObserver observer) {
         this.current = current;
+        this.adjustment = adjustment;
         this.handshakes = handshakes;
         this.observer = observer;
     }
@@ -50,6 +54,7 @@ final class CurrentServerContext extends SslContext {
     }
 
     private SslHandler handler(SSLEngine engine, boolean startTls, Executor steps, String client) {
+        adjustment.accept(engine);
         SslHandler handler = ServerHandler.of(engine, startTls, steps);
         handler.handshakeFuture().addListener(done -> observer.ended(client, done.cause()));
         return handler;

@@ -16,6 +16,7 @@ public final class ContextCommands {
     private static final List<String> STORED =
             List.of(
                     "endpoints",
+                    "tenant",
                     "user",
                     "cacert",
                     "cert",
@@ -119,7 +120,13 @@ public final class ContextCommands {
                                                                         : " ",
                                                                 name,
                                                                 flags.get("endpoints"),
-                                                                flags.getOrDefault("user", ""))));
+                                                                flags.getOrDefault("user", "")
+                                                                        + (flags.containsKey(
+                                                                                        "tenant")
+                                                                                ? " in tenant "
+                                                                                        + flags.get(
+                                                                                                "tenant")
+                                                                                : ""))));
         return ExitCodes.OK;
     }
 

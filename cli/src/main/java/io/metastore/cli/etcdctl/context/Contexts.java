@@ -68,7 +68,8 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
         }
         Map<String, String> context = ContextFile.of(environment).read().get(name);
         rest.add("--from=" + context.get("endpoints"));
-        for (String flag : List.of("user", "cacert", "cert", "key", "insecure-skip-tls-verify")) {
+        for (String flag :
+                List.of("tenant", "user", "cacert", "cert", "key", "insecure-skip-tls-verify")) {
             String own = "--from-" + flag;
             if (context.containsKey(flag)
                     && command.stream().noneMatch(word -> word.split("=", -1)[0].equals(own))) {

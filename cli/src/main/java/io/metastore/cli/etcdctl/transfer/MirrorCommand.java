@@ -10,6 +10,7 @@ import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.connection.TenantCalls;
 import java.util.Set;
 
 /** Copies keys to another cluster and keeps them equal until it is interrupted. */
@@ -52,6 +53,7 @@ public final class MirrorCommand {
                                 "The key for the progress. By default, it begins with"
                                         + " metastore/mirror/."),
                         Flag.integer("max-txn-ops", TXN_OPS_MAX, "Operations per transaction."),
+                        Flag.text("dest-tenant", "", "Like --tenant, for the destination."),
                         Flag.text("dest-user", "", "User at the destination, as name[:password]."),
                         Flag.text("dest-password", "", "Password of --dest-user."),
                         Flag.text("dest-cacert", "", "Authorities for the destination."),
@@ -127,6 +129,8 @@ public final class MirrorCommand {
         for (String flag : new String[] {"user", "password", "cacert", "cert", "key"}) {
             changed = changed.with(flag, arguments.text("dest-" + flag));
         }
+        String tenant = TenantCalls.named(arguments, "dest-tenant");
+        changed = tenant.isEmpty() ? changed.without("tenant") : changed.with("tenant", tenant);
         return changed.with("insecure-transport", arguments.text("dest-insecure-transport"));
     }
 

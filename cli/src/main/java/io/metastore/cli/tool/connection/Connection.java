@@ -32,7 +32,7 @@ public final class Connection implements AutoCloseable {
             "Run metastore compaction REVISION (endpoint status -w json shows the newest), defrag"
                     + " --cluster and alarm disarm, and start the members with"
                     + " --auto-compaction-retention to limit the history. If that frees too"
-                    + " little, delete keys, or check the free space on the disk.";
+                    + " little, delete keys, or check the free space on the disk. A tenant has its own quota: see metastore tenant set --help.";
 
     private static final long CLOSE_MILLIS_MAX = 1000;
     private static final long SIGN_IN_SECONDS_MAX = 60;
@@ -117,7 +117,11 @@ public final class Connection implements AutoCloseable {
         return switch (failure.getStatus().getCode()) {
             case UNAVAILABLE -> unavailable(reason(failure));
             case RESOURCE_EXHAUSTED -> exhausted(reason(failure));
-            case UNIMPLEMENTED -> endpoint + " does not support this request";
+            case UNIMPLEMENTED ->
+                    endpoint
+                            + (reason(failure).startsWith(TenantCalls.UNKNOWN)
+                                    ? ": " + TenantCalls.NO_TENANTS
+                                    : " does not support this request");
             case DEADLINE_EXCEEDED ->
                     endpoint + " did not respond in time; use --command-timeout to wait longer";
             default -> refusal(reason(failure));

@@ -14,6 +14,7 @@ public final class ConnectionFlags {
                             Flag.Kind.LIST,
                             "127.0.0.1:2379",
                             "Client URLs of members, separated by commas."),
+                    Flag.text("tenant", "Act in this tenant, as the root of the tenant default."),
                     Flag.text("user", "User as name or name:password."),
                     Flag.text(
                             "password",

@@ -52,11 +52,20 @@ public final class ConnectionOptions {
     private final Duration commandTimeout;
     private final TlsOptions tls;
     private final UserOptions user;
+
+    /** Empty unless the administrator enters a tenant. */
+    private final String tenant;
+
     private List<Endpoint> endpoints;
     private final AtomicReference<@Nullable User> accepted = new AtomicReference<>();
 
     private ConnectionOptions(
-            Arguments timeouts, List<Endpoint> endpoints, TlsOptions tls, UserOptions user) {
+            Arguments timeouts,
+            List<Endpoint> endpoints,
+            TlsOptions tls,
+            UserOptions user,
+            String tenant) {
+        this.tenant = tenant;
         this.timeouts = timeouts;
         this.dialTimeout = timeouts.duration("dial-timeout");
         this.commandTimeout = timeouts.duration("command-timeout");
@@ -77,7 +86,8 @@ public final class ConnectionOptions {
                 arguments,
                 arguments.list("endpoints", Endpoint::parse),
                 new TlsOptions(arguments::text),
-                new UserOptions(arguments::text));
+                new UserOptions(arguments::text),
+                TenantCalls.named(arguments, "tenant"));
     }
 
     /**
@@ -89,7 +99,11 @@ public final class ConnectionOptions {
         List<Endpoint> endpoints =
                 arguments.list("endpoints", text -> text).stream().map(Endpoint::parse).toList();
         return new ConnectionOptions(
-                arguments, endpoints, new TlsOptions(arguments::text), UserOptions.NOBODY);
+                arguments,
+                endpoints,
+                new TlsOptions(arguments::text),
+                UserOptions.NOBODY,
+                TenantCalls.named(arguments, "tenant"));
     }
 
     /**
@@ -99,21 +113,30 @@ public final class ConnectionOptions {
      */
     public ConnectionOptions forOther(List<Endpoint> others, UnaryOperator<String> flags) {
         return new ConnectionOptions(
-                timeouts, others, new TlsOptions(flags), new UserOptions(flags));
+                timeouts, others, new TlsOptions(flags), new UserOptions(flags), "");
     }
 
     /** The same options for other members. */
     public ConnectionOptions at(List<Endpoint> others) {
-        return new ConnectionOptions(timeouts, others, tls, user);
+        return new ConnectionOptions(timeouts, others, tls, user, tenant);
     }
 
     /** The same options with the user of other ones. */
     public ConnectionOptions withUserOf(ConnectionOptions other) {
-        return new ConnectionOptions(timeouts, endpoints, tls, other.user);
+        return new ConnectionOptions(timeouts, endpoints, tls, other.user, tenant);
     }
 
     public ConnectionOptions withoutUser() {
-        return new ConnectionOptions(timeouts, endpoints, tls, UserOptions.NOBODY);
+        return new ConnectionOptions(timeouts, endpoints, tls, UserOptions.NOBODY, tenant);
+    }
+
+    /** The same options for another tenant; with an empty name, for that of the connection. */
+    public ConnectionOptions inTenant(String name) {
+        return new ConnectionOptions(timeouts, endpoints, tls, user, name);
+    }
+
+    public String tenant() {
+        return tenant;
     }
 
     /**
@@ -271,6 +294,7 @@ public final class ConnectionOptions {
                 .keepAliveTime(timeouts.duration("keepalive-time").toNanos(), TimeUnit.NANOSECONDS)
                 .keepAliveTimeout(
                         timeouts.duration("keepalive-timeout").toNanos(), TimeUnit.NANOSECONDS)
+                .intercept(new TenantCalls(tenant))
                 .maxInboundMessageSize(Integer.MAX_VALUE);
     }
 }

@@ -47,6 +47,7 @@ public final class BackupExportCommand {
                         ToolContext.PROGRESS)
                 .with(PointOptions.FLAGS)
                 .with(BackupFlags.LOCATION)
+                .with(BackupFlags.TENANT)
                 .examples(
                         "# The keys as they were just before a time:",
                         "backup export s3://backups/prod /config/ --before 09:41:07");

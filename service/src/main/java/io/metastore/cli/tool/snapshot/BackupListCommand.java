@@ -69,7 +69,8 @@ public final class BackupListCommand {
                         "It finds missing files, but reads only a few; backup verify reads all. The exit code is 1 if it finds damage. "
                                 + LocationOptions.DESCRIPTION)
                 .with(Form.FLAG)
-                .with(BackupFlags.LOCATION);
+                .with(BackupFlags.LOCATION)
+                .with(BackupFlags.TENANT);
     }
 
     private static int run(Invocation call) {

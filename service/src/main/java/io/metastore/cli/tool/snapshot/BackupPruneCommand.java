@@ -35,6 +35,7 @@ public final class BackupPruneCommand {
                                 .mandatory(),
                         Flag.bool("dry-run", "Only say what would be deleted."))
                 .with(BackupFlags.LOCATION)
+                .with(BackupFlags.TENANT)
                 .examples("backup prune backups --keep 2d --dry-run");
     }
 

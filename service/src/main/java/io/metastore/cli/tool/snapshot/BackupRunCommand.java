@@ -7,6 +7,7 @@ import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
+import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.AgentOptions;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionFlags;
@@ -14,6 +15,7 @@ import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.AgentLog;
+import io.metastore.copy.EachTenant;
 import io.metastore.copy.Site;
 import io.metastore.copy.StatusServer;
 import io.metastore.copy.agent.AgentSettings;
@@ -50,7 +52,11 @@ public final class BackupRunCommand {
                         Flag.text(
                                 "keep",
                                 "7d",
-                                "How far back a restore must be possible. Older files are deleted."))
+                                "How far back a restore must be possible. Older files are deleted."),
+                        Flag.of(
+                                Flag.Kind.BOOL,
+                                "all-tenants",
+                                "Back up each tenant too, in the folder tenants of the location (default: on, except with --tenant)."))
                 .with(BackupFlags.LOCATION)
                 .with(AgentOptions.FLAGS)
                 .with(ConnectionFlags.OF_TOOLS)
@@ -68,6 +74,13 @@ public final class BackupRunCommand {
         var connection = ConnectionOptions.of(flags);
         var options = new LocationOptions(flags);
         var running = new AgentOptions(flags);
+        boolean all =
+                flags.isGiven("all-tenants")
+                        ? flags.isOn("all-tenants")
+                        : connection.tenant().isEmpty();
+        if (all && !connection.tenant().isEmpty()) {
+            throw new ToolUsageException("use either --tenant or --all-tenants");
+        }
         var settings =
                 new AgentSettings(
                         FlagDuration.of(flags, "interval"),
@@ -78,7 +91,8 @@ public final class BackupRunCommand {
         try (Site cluster = Members.site(connection)) {
             AgentLog log = AgentOptions.log(cluster, call.console());
             var status = new AgentStatus(cluster.host(), log, settings);
-            try (StatusServer unused = running.serve(status, log)) {
+            try (var tenants = new EachTenant(cluster, status, log, "metastore_backup_");
+                    StatusServer unused = running.serve(tenants, log)) {
                 return options.use(
                         location,
                         (shelf, key) -> {
@@ -87,6 +101,20 @@ public final class BackupRunCommand {
                             log.log(
                                     "backing up %s to %s"
                                             .formatted(connection.endpoints(), location));
+                            var shared =
+                                    new TenantBackup.Cluster(
+                                            connection,
+                                            call.console(),
+                                            options,
+                                            location,
+                                            settings,
+                                            directory.path());
+                            if (all) {
+                                tenants.start(
+                                        true, tenant -> new TenantBackup(shared, tenant.getName()));
+                            } else if (connection.tenant().isEmpty()) {
+                                tenants.warn("this backup has none of them");
+                            }
                             try (var unusedReporter =
                                     new Reporter(cluster, opened, location, status)) {
                                 return run(
@@ -96,6 +124,7 @@ public final class BackupRunCommand {
                                                 settings,
                                                 status,
                                                 directory.path()),
+                                        tenants,
                                         directory);
                             }
                         });
@@ -103,11 +132,14 @@ public final class BackupRunCommand {
         }
     }
 
-    private static int run(BackupAgent agent, WorkDirectory directory) throws IOException {
+    private static int run(BackupAgent agent, EachTenant tenants, WorkDirectory directory)
+            throws IOException {
         var done = new Semaphore(0);
-        try (var unused = new ExitHook(() -> stop(agent, done))) {
-            try (directory) {
+        try (var unused = new ExitHook(() -> stop(agent, tenants, done))) {
+            try (directory;
+                    tenants) {
                 agent.run();
+                tenants.awaitDrained(BackupAgent.DRAIN.toMillis());
             } catch (CancellationException interrupted) {
                 // Like a kill.
             } finally {
@@ -117,7 +149,8 @@ public final class BackupRunCommand {
         return ExitCode.OK;
     }
 
-    private static void stop(BackupAgent agent, Semaphore done) {
+    private static void stop(BackupAgent agent, EachTenant tenants, Semaphore done) {
+        tenants.drain();
         agent.stop();
         try {
             var unused = done.tryAcquire(2 * BackupAgent.DRAIN.toMillis(), TimeUnit.MILLISECONDS);

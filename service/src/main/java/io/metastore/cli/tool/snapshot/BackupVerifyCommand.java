@@ -64,7 +64,8 @@ public final class BackupVerifyCommand {
                         BackupFlags.WORK_DIR,
                         ToolContext.PROGRESS,
                         Form.FLAG)
-                .with(BackupFlags.LOCATION);
+                .with(BackupFlags.LOCATION)
+                .with(BackupFlags.TENANT);
     }
 
     private int run() {

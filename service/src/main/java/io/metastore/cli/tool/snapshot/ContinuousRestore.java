@@ -7,6 +7,7 @@ import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
+import io.metastore.continuous.TenantLocations;
 import io.metastore.datadir.RestoredDirectory;
 import io.metastore.datadir.RestoredState;
 import io.metastore.feed.RevisionJump;
@@ -44,6 +45,11 @@ final class ContinuousRestore {
             throws IOException {
         Catalog catalog = Catalog.read(location);
         RestorePoint point = wanted.find(catalog, context.console());
+        if (TenantLocations.areIn(location.shelf())) {
+            wanted.warn(
+                    "this restores only the tenant default. Once the cluster runs, give each other one to metastore tenant add and metastore tenant restore",
+                    context.console());
+        }
         point.lackOfUsers().ifPresent(lack -> wanted.warn(lack, context.console()));
         exactUsers = point.lackOfUsers().isEmpty();
         revision = point.revision();

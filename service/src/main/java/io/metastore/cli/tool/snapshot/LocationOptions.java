@@ -1,15 +1,19 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.metastore.api.TenantNames;
+import io.metastore.backup.BackupReader;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.GoBoolean;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.connection.TenantCalls;
 import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.BucketShelf;
 import io.metastore.continuous.DirectoryShelf;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.Shelf;
+import io.metastore.continuous.TenantLocations;
 import io.metastore.s3.ObjectLocation;
 import io.metastore.s3.ObjectStore;
 import io.metastore.s3.ObjectStoreException;
@@ -21,12 +25,15 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Options for the place of a backup, and for its key. */
 public final class LocationOptions {
     static final String DESCRIPTION = "A location is a directory or s3://bucket/prefix.";
+
+    private static final int NAMES_MAX = 20;
 
     /** The work of a command. */
     @FunctionalInterface
@@ -36,9 +43,18 @@ public final class LocationOptions {
 
     private final Arguments flags;
     private final @Nullable Path keyFile;
+    private final String tenant;
 
-    /** Reads {@link BackupFlags#LOCATION}. */
+    /** Reads {@link BackupFlags#LOCATION} and {@code --tenant}. */
     public LocationOptions(Arguments flags) {
+        this(flags, TenantCalls.named(flags, "tenant"));
+    }
+
+    /**
+     * @param tenant whose part of a cluster's backup is wanted; empty for the backup as it is
+     */
+    public LocationOptions(Arguments flags, String tenant) {
+        this.tenant = tenant;
         this.flags = flags;
         this.keyFile = flags.orNull("key-file", Path::of);
     }
@@ -81,7 +97,7 @@ public final class LocationOptions {
 
     /** Opens a location, and explains errors to users. */
     public <T> T use(String location, Use<T> use) {
-        try (Shelf shelf = shelf(location)) {
+        try (Shelf shelf = shelf(ofTenant(location))) {
             return use.of(shelf, key());
         } catch (IOException e) {
             throw new ToolFailure(location + ": " + Reasons.of(e), e);
@@ -93,6 +109,39 @@ public final class LocationOptions {
                     ? e
                     : SnapshotSource.explained(message -> message, e);
         }
+    }
+
+    /** The location of the tenant, if this one is that of its cluster. */
+    public String ofTenant(String location) throws IOException {
+        if (tenant.isEmpty() || tenant.equals(TenantNames.DEFAULT)) {
+            return location;
+        }
+        try (Shelf shelf = shelf(location)) {
+            return TenantLocations.areIn(shelf) ? TenantLocations.of(location, tenant) : location;
+        }
+    }
+
+    /** The part of a snapshot that is wanted. It has been closed if this fails. */
+    BackupReader ofTenant(BackupReader snapshot) {
+        if (tenant.isEmpty()) {
+            return snapshot;
+        }
+        List<String> names = snapshot.tenants();
+        if (names.contains(tenant) || tenant.equals(TenantNames.DEFAULT)) {
+            return snapshot.ofTenant(tenant);
+        }
+        // Such as one that was saved in the tenant.
+        if (names.isEmpty()) {
+            return snapshot;
+        }
+        snapshot.close();
+        throw new ToolFailure(
+                "the snapshot has no tenant %s, but default, %s%s"
+                        .formatted(
+                                tenant,
+                                String.join(
+                                        ", ", names.subList(0, Math.min(names.size(), NAMES_MAX))),
+                                names.size() > NAMES_MAX ? " and more" : ""));
     }
 
     /** Null without {@code --key-file}. */

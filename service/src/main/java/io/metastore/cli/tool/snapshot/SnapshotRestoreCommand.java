@@ -106,6 +106,7 @@ From a continuous backup (see backup run), it restores any time or revision. It 
                 .with(RestoredMemberOptions.FLAGS)
                 .with(PointOptions.FLAGS)
                 .with(BackupFlags.LOCATION)
+                .with(BackupFlags.TENANT)
                 .with(ToolContext.PROGRESS, Form.FLAG)
                 .examples(
                         "# One member:",
@@ -217,7 +218,7 @@ From a continuous backup (see backup run), it restores any time or revision. It 
 
     private StateSource open(SnapshotPlace snapshot, Path room, Progress shown) throws IOException {
         if (!(snapshot instanceof FilePlace named) || !Files.isDirectory(named.file())) {
-            return snapshot.open(room, location.key(), shown);
+            return location.ofTenant(snapshot.open(room, location.key(), shown));
         }
         etcd = EtcdDirectory.open(EtcdFiles.find(named.file(), sourceWalDirectory), shown::at);
         return etcd;
@@ -264,6 +265,9 @@ From a continuous backup (see backup run), it restores any time or revision. It 
             fields.put("revision", restored.revision());
             fields.put("compactRevision", restored.compactRevision());
             fields.put("totalKey", restored.keys());
+            if (restored.tenants() > 0) {
+                fields.put("tenants", restored.tenants());
+            }
             if (etcd != null) {
                 fields.put("etcdIndex", etcd.position().index());
                 fields.put("etcdTerm", etcd.position().term());
@@ -283,6 +287,12 @@ From a continuous backup (see backup run), it restores any time or revision. It 
                                         target,
                                         Long.toHexString(created.memberId()),
                                         Long.toHexString(created.clusterId())));
+        if (restored.tenants() > 0) {
+            context.console()
+                    .print(
+                            "It also has %d tenants, with their host names, authorities and limits.%n"
+                                    .formatted(restored.tenants()));
+        }
         if (etcd != null) {
             printEnd(etcd);
         }

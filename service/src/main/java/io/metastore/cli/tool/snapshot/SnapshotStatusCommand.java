@@ -24,13 +24,14 @@ import java.util.Map;
 /** Shows what a snapshot contains. */
 public final class SnapshotStatusCommand {
     private final ToolContext context;
+    private final Arguments flags;
     private final Form form;
     private final LocationOptions location;
     private final String place;
     private final Path temporary;
 
     private SnapshotStatusCommand(Invocation call) {
-        Arguments flags = call.arguments();
+        flags = call.arguments();
         context = call.context();
         form = Form.of(flags);
         location = new LocationOptions(flags);
@@ -54,6 +55,7 @@ public final class SnapshotStatusCommand {
                         ToolContext.PROGRESS,
                         Form.FLAG)
                 .with(BackupFlags.LOCATION)
+                .with(BackupFlags.TENANT)
                 .examples("snapshot status backup.db -w table");
     }
 
@@ -71,10 +73,18 @@ public final class SnapshotStatusCommand {
         Path room = Files.createTempDirectory(temporary, "metastore-snapshot");
         try (var interrupted = new ExitHook(() -> DirectoryTree.delete(room));
                 var shown = context.progress("");
-                BackupReader reader = snapshot.open(room, location.key(), shown)) {
+                BackupReader reader =
+                        location.ofTenant(snapshot.open(room, location.key(), shown))) {
             // A database copied from a data directory has no checksum, which is not an error.
             if (reader.hasHash()) {
                 reader.verifyHash();
+            }
+            int tenants = flags.text("tenant").isEmpty() ? reader.tenants().size() : 0;
+            if (tenants > 0) {
+                context.console()
+                        .error(
+                                "the snapshot also has %d tenants; the revision and the keys are those of default, and --tenant shows another"
+                                        .formatted(tenants));
             }
             return reader.status();
         } finally {

@@ -8,6 +8,7 @@ import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
 import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.AgentOptions;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
@@ -15,6 +16,7 @@ import io.metastore.continuous.Location;
 import io.metastore.continuous.Shelf;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.AgentLog;
+import io.metastore.copy.EachTenant;
 import io.metastore.copy.StatusServer;
 import io.metastore.copy.follower.Follower;
 import io.metastore.copy.follower.FollowerStatus;
@@ -46,7 +48,10 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                 .with(
                         Flag.text(
                                 "backup",
-                                "A continuous backup of the source, for revisions that it has compacted."))
+                                "A continuous backup of the source, for revisions that it has compacted."),
+                        Flag.bool(
+                                "all-tenants",
+                                "Also follow each tenant of the source, in a tenant with the same name and settings."))
                 .with(BackupFlags.LOCATION)
                 .with(AgentOptions.FLAGS)
                 .examples(
@@ -62,17 +67,33 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
 
         long spoolBytes = running.spoolBytes();
         try (Sites sites = Sites.of(flags);
-                var opened = new OpenedBackup(flags);
+                var opened = new OpenedBackup(flags, sites.from().tenant());
                 WorkDirectory directory = WorkOption.open(flags);
                 var unused = new ExitHook(directory::close)) {
             AgentLog log = AgentOptions.log(sites.source(), call.console());
             var status = new FollowerStatus(sites.source().host(), log, spoolBytes);
-            try (StatusServer unusedServer = running.serve(status, log)) {
+            try (var tenants = new EachTenant(sites.source(), status, log, "metastore_follower_");
+                    StatusServer unusedServer = running.serve(tenants, log)) {
+                if (flags.isOn("all-tenants")) {
+                    if (!(sites.from().tenant() + sites.to().tenant()).isEmpty()) {
+                        throw new ToolUsageException(
+                                "--all-tenants excludes --tenant and --from-tenant");
+                    }
+                    tenants.start(
+                            false,
+                            tenant -> new TenantStandby(sites, tenant, call, directory.path()));
+                } else if (sites.from().tenant().isEmpty()) {
+                    tenants.warn("the standby gets none of them without --all-tenants");
+                }
                 opened.check(log);
                 var follower =
                         new Follower(
                                 sites.source(), sites.target(), opened, directory.path(), status);
-                return follower.run() ? ExitCode.OK : BROKEN;
+                if (!follower.run()) {
+                    return BROKEN;
+                }
+                tenants.awaitAll();
+                return ExitCode.OK;
             }
         } catch (IOException e) {
             throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
@@ -82,13 +103,18 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
     }
 
     /** The location of {@code --backup}. */
-    private static final class OpenedBackup implements Follower.Backup, AutoCloseable {
+    static final class OpenedBackup implements Follower.Backup, AutoCloseable {
         private final LocationOptions location;
-        private final @Nullable Shelf shelf;
+        private final String name;
+        private @Nullable Shelf shelf;
 
-        OpenedBackup(Arguments flags) {
-            location = new LocationOptions(flags);
-            shelf = flags.text("backup").isEmpty() ? null : location.shelf(flags.text("backup"));
+        /**
+         * @param tenant that of the source; empty for the cluster itself
+         */
+        OpenedBackup(Arguments flags, String tenant) {
+            location = new LocationOptions(flags, tenant);
+            name = flags.text("backup");
+            shelf = name.isEmpty() ? null : location.shelf(name);
         }
 
         /** A wrong key should show now, but a location that is away must not stop the follower. */
@@ -102,7 +128,15 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
 
         @Override
         public @Nullable Location open() throws IOException {
-            return shelf == null ? null : Location.open(shelf, location.key());
+            if (shelf == null) {
+                return null;
+            }
+            String own = location.ofTenant(name);
+            if (!own.equals(name)) {
+                shelf.close();
+                shelf = location.shelf(own);
+            }
+            return Location.open(shelf, location.key());
         }
 
         @Override

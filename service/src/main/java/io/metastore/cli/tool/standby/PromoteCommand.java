@@ -67,6 +67,7 @@ final class PromoteCommand {
         }
         try (var site = Members.site(cluster)) {
             StandbyStatusResponse before = silent(site);
+            Sites.noteTenants(site, cluster, context.console());
             if (before.getState().getMode() == Mode.PRIMARY) {
                 context.console().print(site + " is a primary already.\n");
                 return ExitCode.OK;

@@ -5,6 +5,7 @@ import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.cli.tool.connection.TenantCalls;
 import java.util.List;
 
 /** Options for connecting to the cluster that the data comes from. */
@@ -16,6 +17,7 @@ final class SourceOptions {
                                     "from",
                                     "Client URLs of the source, MetaStore or etcd, separated by commas; or a context.")
                             .mandatory(),
+                    Flag.text("from-tenant", "Like --tenant, for the source."),
                     Flag.text("from-cacert", "Like --cacert, for the source."),
                     Flag.text("from-cert", "Like --cert, for the source."),
                     Flag.text("from-key", "Private key of --from-cert."),
@@ -69,7 +71,11 @@ final class SourceOptions {
                     "--from-user needs a password; set METASTORE_FROM_PASSWORD, or use --from-password-file");
         }
         return target.forOther(
-                endpoints,
-                name -> name.equals("insecure-transport") ? "true" : flags.text("from-" + name));
+                        endpoints,
+                        name ->
+                                name.equals("insecure-transport")
+                                        ? "true"
+                                        : flags.text("from-" + name))
+                .inTenant(TenantCalls.named(flags, "from-tenant"));
     }
 }

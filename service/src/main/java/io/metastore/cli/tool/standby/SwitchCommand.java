@@ -173,6 +173,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             return change.undo(ExitCode.OK);
         }
         describe(sites, standby, stopped ? null : fence);
+        Sites.noteTenants(sites.target(), sites.to(), context.console());
         if (flags.isOn("dry-run")) {
             return ExitCode.OK;
         }

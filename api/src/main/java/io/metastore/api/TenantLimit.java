@@ -1,0 +1,135 @@
+package io.metastore.api;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.metastore.api.tenant.TenantLimits;
+import java.util.Locale;
+
+/** The limits of a tenant, with their defaults. Each is a field of {@link TenantLimits}. */
+public enum TenantLimit {
+    QUOTA_BYTES(
+            "quota",
+            Unit.BYTES,
+            256L << 20,
+            "The most data, with its history. Beyond it, the tenant has the alarm NOSPACE."),
+    RETENTION_SECONDS(
+            "retention",
+            Unit.SECONDS,
+            3600,
+            "The history that automatic compaction keeps; 0 turns it off."),
+    WRITES_PER_SECOND(
+            "writes-per-second",
+            Unit.COUNT,
+            1000,
+            "Puts, deletions and other changes per second at each member."),
+    WRITE_BYTES_PER_SECOND(
+            "write-bytes-per-second",
+            Unit.BYTES,
+            8L << 20,
+            "The size of these requests per second at each member."),
+    READS_PER_SECOND(
+            "reads-per-second",
+            Unit.COUNT,
+            5000,
+            "Reads per second at each member, and as many keepalives."),
+    READ_BYTES_PER_SECOND(
+            "read-bytes-per-second",
+            Unit.BYTES,
+            32L << 20,
+            "The size of their responses per second at each member."),
+    SCAN_PERCENT(
+            "scan-percent",
+            Unit.COUNT,
+            20,
+            "The share of one processor for lists, searches, hashes and watchers that catch up."),
+    WATCHERS("watchers", Unit.COUNT, 10_000, "Watchers at each member."),
+    CONNECTIONS("connections", Unit.COUNT, 1000, "Connections to each member."),
+    LEASES("leases", Unit.COUNT, 100_000, "Leases."),
+    KEYS_PER_WRITE(
+            "keys-per-write",
+            Unit.COUNT,
+            100_000,
+            "The keys that the ranges of one deletion or transaction may cover.");
+
+    /** What a limit counts. */
+    public enum Unit {
+        COUNT,
+        BYTES,
+        SECONDS
+    }
+
+    private static final long PERCENT = 100;
+
+    /** So small that the sum of all quotas cannot overflow. */
+    private static final long BYTES_MAX = 1L << 44;
+
+    private final String flag;
+    private final Unit unit;
+    private final long defaultValue;
+    private final String help;
+
+    TenantLimit(String flag, Unit unit, long defaultValue, String help) {
+        this.flag = flag;
+        this.unit = unit;
+        this.defaultValue = defaultValue;
+        this.help = help;
+    }
+
+    /** All limits at their defaults. */
+    public static TenantLimits defaults() {
+        TenantLimits.Builder limits = TenantLimits.newBuilder();
+        for (TenantLimit limit : values()) {
+            limit.set(limits, limit.defaultValue);
+        }
+        return limits.build();
+    }
+
+    /** The name on the command line and in errors. */
+    public String flag() {
+        return flag;
+    }
+
+    /** The name in JSON. */
+    public String jsonName() {
+        return field().getJsonName();
+    }
+
+    public Unit unit() {
+        return unit;
+    }
+
+    public long defaultValue() {
+        return defaultValue;
+    }
+
+    public String help() {
+        return help;
+    }
+
+    public boolean isIn(TenantLimits limits) {
+        return limits.hasField(field());
+    }
+
+    public long of(TenantLimits limits) {
+        return (Long) limits.getField(field());
+    }
+
+    public void set(TenantLimits.Builder limits, long value) {
+        limits.setField(field(), value);
+    }
+
+    /** What is wrong with a value; empty if nothing is. */
+    public String problem(long value) {
+        long least = this == RETENTION_SECONDS ? 0 : 1;
+        long most = unit == Unit.BYTES ? BYTES_MAX : Integer.MAX_VALUE;
+        if (this == SCAN_PERCENT) {
+            most = PERCENT;
+        }
+        return value >= least && value <= most
+                ? ""
+                : "must be between %d and %d, not %d".formatted(least, most, value);
+    }
+
+    private FieldDescriptor field() {
+        return TenantLimits.getDescriptor().findFieldByName(name().toLowerCase(Locale.ROOT));
+    }
+}

@@ -1,0 +1,43 @@
+package io.metastore.api;
+
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The rules for the names of tenants and for their host names. */
+public final class TenantNames {
+    /** The tenant that every cluster has. */
+    public static final String DEFAULT = "default";
+
+    /** Follows the name of a tenant in that of the copy which is to replace it. */
+    public static final String RESTORE = "+restore";
+
+    private static final int NAME_CHARS_MAX = 128;
+    private static final int HOST_CHARS_MAX = 253;
+    private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
+
+    private TenantNames() {}
+
+    /** What is wrong with the name of a new tenant; empty if nothing is. */
+    public static String problemOfName(String name) {
+        if (name.equals(DEFAULT)) {
+            return "\"default\" is the cluster's own data; its limits are settings of the members";
+        }
+        return name.length() <= NAME_CHARS_MAX && hasLabels(name)
+                ? ""
+                : "must be like a host name: at most 128 small letters, digits, hyphens and dots, such as acme or team-a.prod";
+    }
+
+    /** What is wrong with a host name in small letters; empty if nothing is. */
+    public static String problemOfHost(String host) {
+        if (host.matches("[0-9.]+")) {
+            return "is an address, and only a name can tell tenants apart";
+        }
+        return host.length() <= HOST_CHARS_MAX && hasLabels(host)
+                ? ""
+                : "is no host name such as acme.store.example.com; leave out the scheme and the port, and use no wildcard";
+    }
+
+    private static boolean hasLabels(String name) {
+        return Stream.of(name.split("[.]", -1)).allMatch(label -> LABEL.matcher(label).matches());
+    }
+}

@@ -1,0 +1,316 @@
+package io.metastore.cli.tool.tenant;
+
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.EtcdError;
+import io.metastore.api.TenantLimit;
+import io.metastore.api.tenant.AddTenantRequest;
+import io.metastore.api.tenant.GetTenantRequest;
+import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.ListTenantsResponse;
+import io.metastore.api.tenant.RemoveTenantRequest;
+import io.metastore.api.tenant.SetTenantRequest;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantResponse;
+import io.metastore.api.tenant.TenantSettings;
+import io.metastore.api.tenant.TenantsGrpc;
+import io.metastore.api.tenant.TenantsGrpc.TenantsBlockingStub;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.Form;
+import io.metastore.cli.tool.JsonText;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.connection.ClusterConnection;
+import io.metastore.cli.tool.connection.ConnectionFlags;
+import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.cli.tool.connection.TenantCalls;
+import io.metastore.result.TenantJson;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+
+/** Adds, shows, changes and removes tenants. */
+public final class TenantCommands {
+    public static final Flag YES = Flag.bool("yes", "Do not ask.").or('y');
+
+    private static final String ABOUT =
+            """
+            A tenant is a whole etcd inside the cluster, with its own keys, revisions, leases, users, quota and alarms. \
+            Its clients reach it by a host name, or by the authority that has issued their certificates. \
+            These commands need the root of the tenant default, who can run every other command in a tenant with --tenant.""";
+
+    /** What a list is sorted by. */
+    private enum Order {
+        name,
+        size,
+        writes,
+        reads
+    }
+
+    private TenantCommands() {}
+
+    /**
+     * @param restore needs libraries that this module lacks
+     */
+    public static Command command(Command restore) {
+        return Command.group(
+                        "tenant",
+                        "Manages tenants: many separate stores in one cluster.",
+                        Command.of("add", "<name>", "Adds an empty tenant.", TenantCommands::add)
+                                .explained(
+                                        "A tenant with an authority admits only its certificates. One with only a host name needs a root password, or --open.")
+                                .with(TenantFlags.all(true))
+                                .with(
+                                        Flag.text(
+                                                "root-password-file",
+                                                "A file with a password. The tenant begins with the user root and with authentication."))
+                                .examples(
+                                        "# For a control plane that has an authority for etcd's clients:",
+                                        "tenant add acme --authority acme-ca.crt --quota 1GiB --writes-per-second 500",
+                                        "# For clients with passwords:",
+                                        "tenant add shop --host shop.store.example.com --root-password-file pw",
+                                        "# Look into it:",
+                                        "ls --tenant shop"),
+                        Command.of(
+                                        "list",
+                                        "",
+                                        "Lists the tenants with their sizes and loads.",
+                                        TenantCommands::list)
+                                .with(Flag.choice("sort", "name", Order.class, "What comes first."))
+                                .examples("tenant list --sort size", "tenant list -w json"),
+                        Command.of(
+                                        "show",
+                                        "<name>",
+                                        "Shows a tenant with its limits.",
+                                        TenantCommands::show)
+                                .examples("tenant show acme"),
+                        Command.of(
+                                        "set",
+                                        "<name>",
+                                        "Changes the host names, authorities or limits of a tenant.",
+                                        TenantCommands::set)
+                                .explained(
+                                        "What is not given stays. A higher quota also clears the tenant's alarm NOSPACE. Taking a host name or an authority away closes the tenant's connections.")
+                                .with(TenantFlags.all(false))
+                                .examples(
+                                        "tenant set acme --quota 4GiB",
+                                        "# While clients change to a new authority:",
+                                        "tenant set acme --authority old-ca.crt,new-ca.crt"),
+                        Command.of(
+                                        "remove",
+                                        "<name>",
+                                        "Deletes a tenant with all its data.",
+                                        TenantCommands::remove)
+                                .explained(
+                                        "It asks first; without a terminal, it needs --yes. Only a backup brings the data back.")
+                                .with(YES)
+                                .examples(
+                                        "snapshot save acme.db --tenant acme",
+                                        "tenant remove acme"),
+                        restore)
+                .with(Form.FLAG)
+                .with(ConnectionFlags.OF_TOOLS)
+                .explained(ABOUT);
+    }
+
+    /** The connection of the administrator. These commands name their tenant themselves. */
+    public static ConnectionOptions options(Invocation call) {
+        return ConnectionOptions.of(call.arguments()).inTenant("");
+    }
+
+    /** Sends one request. */
+    public static <T> T send(Invocation call, Function<TenantsBlockingStub, T> request) {
+        ConnectionOptions options = options(call);
+        try (ClusterConnection cluster = ClusterConnection.open(options)) {
+            try {
+                return request.apply(
+                        options.limited(TenantsGrpc.newBlockingStub(cluster.channel())));
+            } catch (StatusRuntimeException e) {
+                throw explained(e, cluster);
+            }
+        }
+    }
+
+    private static RuntimeException explained(
+            StatusRuntimeException failure, ClusterConnection cluster) {
+        String reason = String.valueOf(failure.getStatus().getDescription());
+        if (reason.equals(EtcdError.PERMISSION_DENIED.message())
+                || reason.equals(EtcdError.USER_EMPTY.message())) {
+            return new ToolFailure(
+                    reason
+                            + "; this command needs the root of the tenant default, with --user or with its certificate",
+                    failure);
+        }
+        return switch (failure.getStatus().getCode()) {
+            case UNIMPLEMENTED ->
+                    reason.startsWith("unknown service")
+                            ? new ToolFailure(TenantCalls.NO_TENANTS, failure)
+                            : cluster.failure(failure);
+            case INVALID_ARGUMENT, NOT_FOUND, ALREADY_EXISTS, FAILED_PRECONDITION ->
+                    reason.startsWith("etcdserver: ")
+                            ? cluster.failure(failure)
+                            : new ToolFailure(inFlags(reason), failure);
+            default -> cluster.failure(failure);
+        };
+    }
+
+    /** The member names the fields of the request. */
+    private static String inFlags(String reason) {
+        return reason.replaceFirst("^metastore: ", "")
+                .replaceFirst("^hosts:", "--host:")
+                .replaceFirst("^authorities:", "--authority:")
+                .replaceFirst("^quota:", "--quota:")
+                .replaceFirst("^rootPassword:", "--root-password-file: the password")
+                .replace(
+                        "an authority or a root password, or must be open",
+                        "--authority, --root-password-file or --open")
+                .replace("or overcommit", "or give --overcommit");
+    }
+
+    private static int add(Invocation call) {
+        Arguments flags = call.arguments();
+        var request =
+                AddTenantRequest.newBuilder()
+                        .setName(flags.word(0))
+                        .setSettings(TenantFlags.read(flags))
+                        .setRootPassword(TenantFlags.password(flags, "root-password-file"))
+                        .setOvercommit(flags.isOn("overcommit"));
+        TenantResponse added = send(call, tenants -> tenants.addTenant(request.build()));
+        return print(
+                call,
+                added,
+                "Added the tenant %s with a quota of %s.\n"
+                        .formatted(
+                                request.getName(),
+                                TenantText.limit(
+                                        TenantLimit.QUOTA_BYTES,
+                                        added.getTenant()
+                                                .getSettings()
+                                                .getLimits()
+                                                .getQuotaBytes())));
+    }
+
+    private static int set(Invocation call) {
+        Arguments flags = call.arguments();
+        TenantSettings settings = TenantFlags.read(flags);
+        if (settings.equals(TenantSettings.getDefaultInstance())) {
+            throw new ToolUsageException("nothing to change; see metastore tenant set --help");
+        }
+        var request =
+                SetTenantRequest.newBuilder()
+                        .setName(flags.word(0))
+                        .setSettings(settings)
+                        .setOvercommit(flags.isOn("overcommit"));
+        return print(
+                call,
+                send(call, tenants -> tenants.setTenant(request.build())),
+                "Changed the tenant %s.\n".formatted(request.getName()));
+    }
+
+    /** The tenant that the first argument names. */
+    public static TenantResponse get(Invocation call) {
+        return send(
+                call,
+                tenants ->
+                        tenants.getTenant(
+                                GetTenantRequest.newBuilder()
+                                        .setName(call.arguments().word(0))
+                                        .build()));
+    }
+
+    private static int show(Invocation call) {
+        TenantResponse found = get(call);
+        return print(call, found, TenantText.details(found.getTenant()));
+    }
+
+    private static int list(Invocation call) {
+        ListTenantsResponse all =
+                send(call, tenants -> tenants.listTenants(ListTenantsRequest.getDefaultInstance()));
+        ToDoubleFunction<TenantInfo> figure =
+                switch (Order.valueOf(call.arguments().text("sort"))) {
+                    case name -> tenant -> 0;
+                    case size -> tenant -> (double) tenant.getSizeBytes();
+                    case writes -> tenant -> tenant.getLoad().getWritesPerSecond();
+                    case reads -> tenant -> tenant.getLoad().getReadsPerSecond();
+                };
+        List<TenantInfo> sorted =
+                all.getTenantsList().stream()
+                        .sorted(Comparator.comparingDouble(figure).reversed())
+                        .toList();
+        all.getMissingList()
+                .forEach(
+                        member ->
+                                call.console()
+                                        .error(
+                                                "warning: the load lacks that of the member "
+                                                        + member));
+        if (Form.of(call.arguments()) == Form.json) {
+            call.console()
+                    .print(
+                            JsonText.line(
+                                    TenantJson.TenantList.of(
+                                            all.toBuilder()
+                                                    .clearTenants()
+                                                    .addAllTenants(sorted)
+                                                    .build())));
+        } else {
+            call.console()
+                    .print(
+                            sorted.isEmpty()
+                                    ? "There is no tenant besides default. Add one with metastore tenant add.\n"
+                                    : TenantText.table(sorted));
+        }
+        return ExitCode.OK;
+    }
+
+    private static int remove(Invocation call) {
+        TenantInfo tenant = get(call).getTenant();
+        confirm(
+                call,
+                "This deletes the tenant %s for good: %s. It has %d open connections."
+                        .formatted(
+                                tenant.getName(),
+                                TenantText.size(tenant),
+                                tenant.getLoad().getConnections()));
+        var request =
+                RemoveTenantRequest.newBuilder()
+                        .setName(tenant.getName())
+                        .setClusterId(tenant.getClusterId());
+        TenantResponse removed = send(call, tenants -> tenants.removeTenant(request.build()));
+        return print(
+                call,
+                removed,
+                "Removed the tenant %s: %s.\n"
+                        .formatted(tenant.getName(), TenantText.size(removed.getTenant())));
+    }
+
+    /** Returns only if the user agrees, or has given {@link #YES}. */
+    public static void confirm(Invocation call, String consequence) {
+        if (call.arguments().isOn(YES.name())) {
+            return;
+        }
+        if (!call.terminal().interaction().answers()) {
+            throw new ToolFailure(
+                    "nothing was changed. %s There is no terminal to ask on; confirm with --yes"
+                            .formatted(consequence));
+        }
+        if (!call.terminal().confirm(consequence + "\nGo on?")) {
+            throw new ToolFailure("nothing was changed");
+        }
+    }
+
+    /** Returns the exit code. */
+    public static int print(Invocation call, TenantResponse response, String text) {
+        response.getWarningsList().forEach(warning -> call.console().error("warning: " + warning));
+        call.console()
+                .print(
+                        Form.of(call.arguments()) == Form.json
+                                ? JsonText.line(TenantJson.TenantResult.of(response))
+                                : text);
+        return ExitCode.OK;
+    }
+}

@@ -1,0 +1,161 @@
+package io.metastore.cli.tool.tenant;
+
+import io.metastore.api.TenantLimit;
+import io.metastore.api.TenantNames;
+import io.metastore.api.tenant.TenantSettings;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.disk.UserText;
+import io.metastore.text.ByteSize;
+import io.metastore.text.ControlCharacters;
+import io.metastore.text.GoDuration;
+import io.metastore.text.Reasons;
+import io.metastore.tls.PemFile;
+import io.metastore.tls.UnusableCertificateException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** The flags that give a tenant its settings. */
+final class TenantFlags {
+    /** More than the certificates of any tenant. */
+    private static final int FILE_BYTES_MAX = 1 << 20;
+
+    private TenantFlags() {}
+
+    /**
+     * @param withDefaults whether a flag that is missing means its default, and not the present
+     *     value
+     */
+    static List<Flag> all(boolean withDefaults) {
+        List<Flag> flags = new ArrayList<>();
+        String replaces = withDefaults ? "" : " They replace the present ones; \"\" removes all.";
+        flags.add(
+                Flag.of(Flag.Kind.LIST, "host", "Host names that lead to the tenant." + replaces));
+        flags.add(
+                Flag.of(
+                        Flag.Kind.LIST,
+                        "authority",
+                        "PEM files of the authorities whose client certificates it admits."
+                                + replaces));
+        flags.add(
+                Flag.of(
+                        Flag.Kind.BOOL,
+                        "open",
+                        "Without an authority, serve everybody who uses the host name while authentication is off."));
+        for (TenantLimit limit : TenantLimit.values()) {
+            flags.add(
+                    Flag.text(
+                            limit.flag(),
+                            withDefaults ? TenantText.limit(limit, limit.defaultValue()) : "",
+                            limit.help()));
+        }
+        flags.add(
+                Flag.bool(
+                        "overcommit",
+                        "Allow the quotas of all tenants to add up to more than that of the cluster."));
+        return flags;
+    }
+
+    /** Only what is given. */
+    static TenantSettings read(Arguments flags) {
+        TenantSettings.Builder settings = TenantSettings.newBuilder();
+        if (flags.isGiven("host")) {
+            settings.getHostsBuilder().addAllValues(flags.list("host", TenantFlags::host));
+        }
+        if (flags.isGiven("authority")) {
+            settings.getAuthoritiesBuilder()
+                    .addAllValues(flags.list("authority", file -> certificates(Path.of(file))));
+        }
+        if (flags.isGiven("open")) {
+            settings.setOpen(flags.isOn("open"));
+        }
+        for (TenantLimit limit : TenantLimit.values()) {
+            if (flags.isGiven(limit.flag())) {
+                limit.set(
+                        settings.getLimitsBuilder(),
+                        Objects.requireNonNull(
+                                flags.orNull(limit.flag(), text -> value(limit, text))));
+            }
+        }
+        return settings.build();
+    }
+
+    private static String host(String text) {
+        String host = text.strip().toLowerCase(Locale.ROOT);
+        if (!TenantNames.problemOfHost(host).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "\"%s\" %s"
+                            .formatted(
+                                    ControlCharacters.escaped(text),
+                                    TenantNames.problemOfHost(host)));
+        }
+        return host;
+    }
+
+    private static long value(TenantLimit limit, String text) {
+        long value;
+        try {
+            value =
+                    switch (limit.unit()) {
+                        case COUNT -> Long.parseLong(text);
+                        case BYTES -> Long.parseLong(ByteSize.inBytes(text));
+                        // Less than a second must not turn it off.
+                        case SECONDS ->
+                                Math.floorDiv(GoDuration.parse(text).toMillis() + 999, 1000);
+                    };
+        } catch (IllegalArgumentException malformed) {
+            String example =
+                    limit.unit() == TenantLimit.Unit.COUNT
+                            ? "a whole number"
+                            : "a value such as " + TenantText.limit(limit, limit.defaultValue());
+            throw new IllegalArgumentException(
+                    "expected %s, not \"%s\"".formatted(example, ControlCharacters.escaped(text)),
+                    malformed);
+        }
+        if (!limit.problem(value).isEmpty()) {
+            throw new IllegalArgumentException(limit.problem(value));
+        }
+        return value;
+    }
+
+    /** A private key in the same file stays here. */
+    private static String certificates(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return PemFile.parse(file, in.readNBytes(FILE_BYTES_MAX)).certificates().stream()
+                    .map(PemFile::text)
+                    .collect(Collectors.joining());
+        } catch (IOException e) {
+            throw new IllegalArgumentException("cannot read " + Reasons.of(file, e), e);
+        } catch (UnusableCertificateException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /** The first line of a file. */
+    static String password(Arguments flags, String flag) {
+        Path file = flags.orNull(flag, Path::of);
+        if (file == null) {
+            return "";
+        }
+        try (UserText text = UserText.open(file)) {
+            String password =
+                    Objects.requireNonNullElse(text.readLine(), "").replaceFirst("\r$", "");
+            if (password.isEmpty()) {
+                throw new ToolUsageException(
+                        "--%s: the first line of %s has no password".formatted(flag, file));
+            }
+            return password;
+        } catch (IOException e) {
+            throw new ToolUsageException(
+                    "--%s: cannot read %s".formatted(flag, Reasons.of(file, e)));
+        }
+    }
+}

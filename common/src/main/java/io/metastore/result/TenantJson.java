@@ -1,0 +1,151 @@
+package io.metastore.result;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.metastore.api.TenantLimit;
+import io.metastore.api.tenant.ListTenantsResponse;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantLimits;
+import io.metastore.api.tenant.TenantLoad;
+import io.metastore.api.tenant.TenantResponse;
+import io.metastore.api.tenant.TenantSettings;
+import io.metastore.input.Ids;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A tenant, as the HTTP interface and the commands show it. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record TenantJson(
+        String name,
+        String clusterId,
+        List<String> hosts,
+        List<String> authorities,
+        List<String> authorityNames,
+        boolean open,
+        Limits limits,
+        long sizeBytes,
+        long keys,
+        long revision,
+        long leases,
+        boolean authEnabled,
+        String mode,
+        List<String> alarms,
+        @Nullable Load load) {
+
+    /** In a request, those that are missing keep their values. */
+    public record Limits(
+            @Nullable Long quotaBytes,
+            @Nullable Long retentionSeconds,
+            @Nullable Long writesPerSecond,
+            @Nullable Long writeBytesPerSecond,
+            @Nullable Long readsPerSecond,
+            @Nullable Long readBytesPerSecond,
+            @Nullable Long scanPercent,
+            @Nullable Long watchers,
+            @Nullable Long connections,
+            @Nullable Long leases,
+            @Nullable Long keysPerWrite) {
+        static Limits of(TenantLimits limits) {
+            return new Limits(
+                    limits.getQuotaBytes(),
+                    limits.getRetentionSeconds(),
+                    limits.getWritesPerSecond(),
+                    limits.getWriteBytesPerSecond(),
+                    limits.getReadsPerSecond(),
+                    limits.getReadBytesPerSecond(),
+                    limits.getScanPercent(),
+                    limits.getWatchers(),
+                    limits.getConnections(),
+                    limits.getLeases(),
+                    limits.getKeysPerWrite());
+        }
+
+        public TenantLimits message() {
+            List<@Nullable Long> values =
+                    Arrays.asList(
+                            quotaBytes,
+                            retentionSeconds,
+                            writesPerSecond,
+                            writeBytesPerSecond,
+                            readsPerSecond,
+                            readBytesPerSecond,
+                            scanPercent,
+                            watchers,
+                            connections,
+                            leases,
+                            keysPerWrite);
+            TenantLimits.Builder limits = TenantLimits.newBuilder();
+            Iterator<@Nullable Long> given = values.iterator();
+            for (TenantLimit limit : TenantLimit.values()) {
+                Long value = given.next();
+                if (value != null) {
+                    limit.set(limits, value);
+                }
+            }
+            return limits.build();
+        }
+    }
+
+    /** Of all members that have responded, in the last ten seconds. */
+    public record Load(
+            double writesPerSecond,
+            double readsPerSecond,
+            double delaysPerSecond,
+            double refusalsPerSecond,
+            long watchers,
+            long connections) {
+        static Load of(TenantLoad load) {
+            return new Load(
+                    rounded(load.getWritesPerSecond()),
+                    rounded(load.getReadsPerSecond()),
+                    rounded(load.getDelaysPerSecond()),
+                    rounded(load.getRefusalsPerSecond()),
+                    load.getWatchers(),
+                    load.getConnections());
+        }
+
+        private static double rounded(double rate) {
+            return Math.round(rate * 10) / 10.0;
+        }
+    }
+
+    /** A tenant, and what its administrator should know. */
+    public record TenantResult(TenantJson tenant, List<String> warnings) {
+        public static TenantResult of(TenantResponse response) {
+            return new TenantResult(
+                    TenantJson.of(response.getTenant()), response.getWarningsList());
+        }
+    }
+
+    /**
+     * @param missing the members whose load is missing
+     */
+    public record TenantList(List<TenantJson> items, List<String> missing) {
+        public static TenantList of(ListTenantsResponse response) {
+            return new TenantList(
+                    response.getTenantsList().stream().map(TenantJson::of).toList(),
+                    response.getMissingList());
+        }
+    }
+
+    public static TenantJson of(TenantInfo tenant) {
+        TenantSettings settings = tenant.getSettings();
+        return new TenantJson(
+                tenant.getName(),
+                Ids.text(tenant.getClusterId()),
+                settings.getHosts().getValuesList(),
+                settings.getAuthorities().getValuesList(),
+                tenant.getAuthorityNamesList(),
+                settings.getOpen(),
+                Limits.of(settings.getLimits()),
+                tenant.getSizeBytes(),
+                tenant.getKeys(),
+                tenant.getRevision(),
+                tenant.getLeases(),
+                tenant.getAuthEnabled(),
+                tenant.getMode(),
+                tenant.getAlarmsList(),
+                tenant.hasLoad() ? Load.of(tenant.getLoad()) : null);
+    }
+}

@@ -1,0 +1,82 @@
+package io.metastore.tls;
+
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.ASN1OctetString;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+
+/**
+ * Finds those among many authorities that have issued a certificate, without trying them all.
+ * Immutable.
+ */
+public final class AuthorityIndex {
+    public static final AuthorityIndex EMPTY = new AuthorityIndex(List.of());
+
+    private final Map<X500Principal, List<X509Certificate>> bySubject = new HashMap<>();
+
+    public AuthorityIndex(Collection<X509Certificate> authorities) {
+        for (X509Certificate authority : authorities) {
+            bySubject
+                    .computeIfAbsent(
+                            authority.getSubjectX500Principal(), first -> new ArrayList<>())
+                    .add(authority);
+        }
+    }
+
+    public boolean isEmpty() {
+        return bySubject.isEmpty();
+    }
+
+    /** Whether a certificate is one that may issue others. */
+    public static boolean isAuthority(X509Certificate certificate) {
+        return Authorities.mayIssue(certificate);
+    }
+
+    /** The authorities to which a valid chain leads. */
+    public List<X509Certificate> issuersOf(List<X509Certificate> chain) {
+        return chain.stream()
+                .flatMap(
+                        issued ->
+                                bySubject
+                                        .getOrDefault(issued.getIssuerX500Principal(), List.of())
+                                        .stream()
+                                        .filter(authority -> mayHaveIssued(authority, issued)))
+                .distinct()
+                .filter(authority -> new Authorities(List.of(authority)).accept(chain))
+                .toList();
+    }
+
+    /**
+     * Control planes give all their authorities the same name, but these differ in their key
+     * identifiers.
+     */
+    private static boolean mayHaveIssued(X509Certificate authority, X509Certificate issued) {
+        byte[] own = authority.getExtensionValue(Extension.subjectKeyIdentifier.getId());
+        byte[] wanted = issued.getExtensionValue(Extension.authorityKeyIdentifier.getId());
+        if (own == null || wanted == null) {
+            return true;
+        }
+        try {
+            byte[] named =
+                    AuthorityKeyIdentifier.getInstance(content(wanted)).getKeyIdentifierOctets();
+            return named == null
+                    || Arrays.equals(
+                            named,
+                            SubjectKeyIdentifier.getInstance(content(own)).getKeyIdentifier());
+        } catch (IllegalArgumentException | IllegalStateException malformed) {
+            return false;
+        }
+    }
+
+    private static byte[] content(byte[] extension) {
+        return ASN1OctetString.getInstance(extension).getOctets();
+    }
+}

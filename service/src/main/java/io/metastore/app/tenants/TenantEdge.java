@@ -1,0 +1,110 @@
+package io.metastore.app.tenants;
+
+import com.google.common.base.Suppliers;
+import io.metastore.connection.ClientConnections;
+import io.metastore.connection.ClientPipeline;
+import io.metastore.connection.TenantConnections;
+import io.metastore.grpc.GrpcMethods;
+import io.metastore.grpc.interceptor.CallRules;
+import io.metastore.grpc.interceptor.CertificateUsers;
+import io.metastore.grpc.transport.GrpcRoute;
+import io.metastore.http.gateway.GatewayHandler;
+import io.metastore.http.gateway.GatewayMethods;
+import io.metastore.node.Tenant;
+import io.metastore.node.access.Callers;
+import io.metastore.rest.RestRoutes;
+import io.metastore.rest.routing.RestHandler;
+import io.vertx.ext.web.RoutingContext;
+import java.util.function.Supplier;
+
+/**
+ * The interfaces of one tenant, for its own clients or for the administrator. Each is built when it
+ * is first used, because most tenants use only one. Any thread.
+ */
+public final class TenantEdge {
+    /** The interfaces of "default", from which the others are derived. */
+    public record Cluster(
+            GrpcMethods grpc,
+            CallRules rules,
+            CertificateUsers users,
+            RestRoutes rest,
+            GatewayHandler gateway,
+            ClientConnections clients) {}
+
+    final TenantConnections connections;
+    private final Cluster cluster;
+    private final boolean entered;
+    private final CallRules rules;
+    private final Supplier<GrpcRoute> grpc;
+    private final Supplier<GatewayHandler> gateway;
+    private final Supplier<RestHandler> paths;
+    private final Supplier<RestHandler> root;
+
+    /**
+     * @param entered whether the callers are those of the administrator
+     */
+    TenantEdge(Cluster cluster, Tenant tenant, Callers callers, boolean entered) {
+        this.cluster = cluster;
+        this.entered = entered;
+        connections = new TenantConnections(cluster.clients(), tenant.counts().connections());
+        rules =
+                cluster.rules()
+                        .ofTenant(
+                                callers,
+                                entered
+                                        ? cluster.users()
+                                        : new CertificateUsers(
+                                                tenant.record().getAuthoritiesCount() > 0));
+        tenant.standby().status().onStandby(rules::demoted);
+        grpc =
+                Suppliers.memoize(
+                        () ->
+                                cluster.grpc()
+                                        .route(
+                                                cluster.grpc()
+                                                        .ofTenant(
+                                                                tenant, callers, rules, entered)));
+        gateway =
+                Suppliers.memoize(
+                        () ->
+                                cluster.gateway()
+                                        .with(
+                                                new GatewayMethods(
+                                                        cluster.grpc()
+                                                                .ofTenant(
+                                                                        tenant, callers, rules,
+                                                                        entered))));
+        paths = Suppliers.memoize(() -> cluster.rest().ofTenant(tenant, callers, entered).paths());
+        root = Suppliers.memoize(() -> cluster.rest().ofTenant(tenant, callers, entered).root());
+    }
+
+    boolean isEntered() {
+        return entered;
+    }
+
+    public void grpc(RoutingContext routing) {
+        if (ClientPipeline.isGrpc(routing.request())) {
+            grpc.get().handle(routing);
+        } else {
+            routing.next();
+        }
+    }
+
+    public GatewayHandler gateway() {
+        return gateway.get();
+    }
+
+    public void paths(RoutingContext routing) {
+        paths.get().handle(routing);
+    }
+
+    public void root(RoutingContext routing) {
+        root.get().handle(routing);
+    }
+
+    /** Ends its connections and streams. */
+    void close() {
+        cluster.rules().end(rules);
+        connections.close();
+    }
+}

@@ -1,0 +1,339 @@
+package io.metastore.app.tenants;
+
+import io.metastore.api.EtcdError;
+import io.metastore.api.EtcdException;
+import io.metastore.api.OwnHeaders;
+import io.metastore.api.TenantNames;
+import io.metastore.command.TenantRecord;
+import io.metastore.connection.ClientPipeline;
+import io.metastore.connection.TenantConnections;
+import io.metastore.grpc.GrpcMethods;
+import io.metastore.message.VertxInternals;
+import io.metastore.node.Node;
+import io.metastore.node.Tenant;
+import io.metastore.node.Tenants;
+import io.metastore.node.access.Caller;
+import io.metastore.node.access.Credentials;
+import io.metastore.node.access.Origin;
+import io.metastore.node.access.RequestKind;
+import io.metastore.node.access.UnavailableException;
+import io.metastore.node.tenancy.TenantTrust;
+import io.metastore.rest.exchange.Exchange;
+import io.metastore.rest.problem.ProblemCode;
+import io.metastore.rest.problem.ProblemException;
+import io.metastore.rest.routing.HttpCredentials;
+import io.metastore.tenant.Register;
+import io.metastore.tenant.TenantChoice;
+import io.metastore.tenant.TenantRules;
+import io.netty.channel.Channel;
+import io.netty.util.AttributeKey;
+import io.vertx.core.Context;
+import io.vertx.core.Handler;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.HostAndPort;
+import io.vertx.ext.web.RoutingContext;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SNIServerName;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the tenant of each request, before any other route sees it (docs/tenants.md). A
+ * connection stays with the tenant of its first request. Only on one of "default", the
+ * administrator may name another tenant in a header. Event loops.
+ */
+public final class TenantRouter implements Handler<RoutingContext>, Tenants.Listener {
+    private static final AttributeKey<Binding> BINDING =
+            AttributeKey.valueOf(TenantRouter.class.getName());
+    private static final String EDGE = TenantEdge.class.getName();
+    private static final String HEADER = OwnHeaders.TENANT.name();
+
+    /** The administrator signs in at "default". */
+    private static final Set<String> SIGN_IN =
+            Set.of(
+                    "/etcdserverpb.Auth/Authenticate",
+                    "/v3/auth/authenticate",
+                    "/v3beta/auth/authenticate",
+                    "/api/v1/session");
+
+    /** Before there are tenants, the handshake has admitted only clients of the cluster. */
+    private static final TenantChoice OF_CLUSTER = new TenantChoice(Set.of(), true);
+
+    /** What is known of a connection. Its event loop. */
+    private static final class Binding {
+        final TenantChoice client;
+        int tenant = TenantChoice.NONE;
+
+        /** The choice holds as long as these two are the same. */
+        @Nullable Register register;
+
+        String host = "";
+
+        Binding(TenantChoice client) {
+            this.client = client;
+        }
+    }
+
+    private final Node node;
+    private final TenantTrust trust;
+    private final TenantEdge.Cluster cluster;
+    private final Map<Tenant, TenantEdge> own = new ConcurrentHashMap<>();
+    private final Map<Tenant, TenantEdge> entered = new ConcurrentHashMap<>();
+
+    public TenantRouter(Node node, TenantTrust trust, TenantEdge.Cluster cluster) {
+        this.node = node;
+        this.trust = trust;
+        this.cluster = cluster;
+    }
+
+    /** The interfaces that serve a request; null for those of "default". */
+    public static @Nullable TenantEdge edgeOf(RoutingContext routing) {
+        return routing.get(EDGE);
+    }
+
+    /** Passes a request to the handler of its tenant. */
+    public static Handler<RoutingContext> either(
+            Handler<RoutingContext> ofDefault, BiConsumer<TenantEdge, RoutingContext> ofOther) {
+        return routing -> {
+            TenantEdge edge = edgeOf(routing);
+            if (edge == null) {
+                ofDefault.handle(routing);
+            } else {
+                ofOther.accept(edge, routing);
+            }
+        };
+    }
+
+    /** For paths that tell about the whole member. */
+    public void refuseTenants(RoutingContext routing) {
+        TenantEdge edge = edgeOf(routing);
+        if (edge == null || edge.isEntered()) {
+            routing.next();
+        } else {
+            refuse(routing, EtcdError.NOT_FOR_TENANTS.exception());
+        }
+    }
+
+    @Override
+    public void handle(RoutingContext routing) {
+        if (Exchange.isPassedOn(routing)) {
+            routing.next();
+            return;
+        }
+        HttpServerRequest request = routing.request();
+        Channel channel = VertxInternals.channel(request);
+        Tenants.Present present = node.tenants().present();
+        Binding binding = channel.attr(BINDING).get();
+        if (binding == null) {
+            binding =
+                    new Binding(
+                            present.register().isUsed()
+                                    ? trust.of(request.isSSL() ? request.sslSession() : null)
+                                    : OF_CLUSTER);
+            channel.attr(BINDING).set(binding);
+        }
+        try {
+            Tenant tenant =
+                    present.register().isUsed() ? choose(binding, request, present) : node.tenant();
+            binding.tenant = tenant.number();
+            if (!tenant.isDefault()) {
+                admit(routing, channel, tenant, present);
+            } else if (request.headers().contains(HEADER) && !SIGN_IN.contains(request.path())) {
+                enter(routing, channel);
+                return;
+            }
+        } catch (EtcdException | ProblemException | UnavailableException refusal) {
+            refuse(routing, refusal);
+            return;
+        }
+        routing.next();
+    }
+
+    private Tenant choose(Binding binding, HttpServerRequest request, Tenants.Present present) {
+        HostAndPort authority = request.authority();
+        String host = authority == null ? "" : authority.host();
+        int number =
+                present.register().equals(binding.register) && host.equals(binding.host)
+                        ? binding.tenant
+                        : binding.client.among(
+                                present.register(),
+                                List.of(plain(serverName(request)), plain(host)),
+                                trust::isOfMembers);
+        if (number == TenantChoice.NONE) {
+            node.tenant().callers().gate().admit(RequestKind.STATUS);
+            TenantConnections.dismiss(VertxInternals.channel(request));
+            throw EtcdError.TENANT_UNREACHED.exception();
+        }
+        if (binding.tenant != TenantChoice.NONE && binding.tenant != number) {
+            if (!ClientPipeline.isGrpc(request)) {
+                throw ProblemCode.HOST.exception(
+                        "this connection serves another host name; open a new one");
+            }
+            TenantConnections.dismiss(VertxInternals.channel(request));
+            throw EtcdError.TENANT_GONE.exception();
+        }
+        binding.register = present.register();
+        binding.host = host;
+        binding.tenant = number;
+        return number == 0 ? node.tenant() : Objects.requireNonNull(present.numbered(number));
+    }
+
+    private static String serverName(HttpServerRequest request) {
+        if (request.isSSL() && request.sslSession() instanceof ExtendedSSLSession session) {
+            for (SNIServerName name : session.getRequestedServerNames()) {
+                if (name instanceof SNIHostName host) {
+                    return host.getAsciiName();
+                }
+            }
+        }
+        return "";
+    }
+
+    /** Without the dot that makes a name absolute. */
+    private static String plain(String host) {
+        return (host.endsWith(".") ? host.substring(0, host.length() - 1) : host)
+                .toLowerCase(Locale.ROOT);
+    }
+
+    private void admit(
+            RoutingContext routing, Channel channel, Tenant tenant, Tenants.Present present) {
+        String named = routing.request().getHeader(HEADER);
+        if (named != null && !named.equals(tenant.name())) {
+            throw EtcdError.NOT_FOR_TENANTS.exception();
+        }
+        if (TenantRules.isLocked(tenant.record(), tenant.hasAuthentication())) {
+            tenant.callers().gate().admit(RequestKind.STATUS);
+            throw EtcdError.TENANT_LOCKED.exception();
+        }
+        TenantEdge edge =
+                own.computeIfAbsent(
+                        tenant, first -> new TenantEdge(cluster, tenant, tenant.callers(), false));
+        if (!edge.connections.add(channel, tenant.limits().getConnections())) {
+            tenant.counts().refused();
+            TenantConnections.dismiss(channel);
+            throw EtcdError.TENANT_CONNECTIONS.exception();
+        }
+        requireUnchanged(tenant, present);
+        if (edge.connections.haveTheirShare()) {
+            tenant.counts().refused();
+            throw EtcdError.TENANT_SHARE.exception();
+        }
+        routing.put(EDGE, edge);
+    }
+
+    /** A change that has come since the choice may have missed this edge or this connection. */
+    private void requireUnchanged(Tenant tenant, Tenants.Present chosenIn) {
+        Tenants.Present now = node.tenants().present();
+        if (now.equals(chosenIn)) {
+            return;
+        }
+        TenantRecord before = Objects.requireNonNull(chosenIn.register().numbered(tenant.number()));
+        TenantRecord after = now.register().numbered(tenant.number());
+        if (after == null || Tenants.isRestricted(before, after)) {
+            ended(tenant);
+            throw EtcdError.TENANT_GONE.exception();
+        }
+    }
+
+    /** Only the administrator learns whether the tenant exists. */
+    private void enter(RoutingContext routing, Channel channel) {
+        HttpServerRequest request = routing.request();
+        request.pause();
+        CompletionStage<Caller> root =
+                node.tenant()
+                        .callers()
+                        .root(credentials(request), origin(request), channel.eventLoop());
+        // Later routes expect the context in which the request has arrived.
+        Context context = routing.vertx().getOrCreateContext();
+        root.whenComplete(
+                (caller, failure) ->
+                        context.runOnContext(
+                                now -> {
+                                    try {
+                                        if (failure != null) {
+                                            refuse(routing, failure);
+                                            return;
+                                        }
+                                        open(routing, request.getHeader(HEADER));
+                                    } catch (TenantRules.Rejected | EtcdException refusal) {
+                                        refuse(routing, refusal);
+                                        return;
+                                    }
+                                    routing.next();
+                                }));
+    }
+
+    private void open(RoutingContext routing, String name) {
+        if (name.equals(TenantNames.DEFAULT)) {
+            return;
+        }
+        Tenants.Present present = node.tenants().present();
+        Tenant tenant =
+                Objects.requireNonNull(
+                        present.numbered(
+                                TenantRules.existing(present.register(), name).getNumber()));
+        routing.put(
+                EDGE,
+                entered.computeIfAbsent(
+                        tenant,
+                        first ->
+                                new TenantEdge(
+                                        cluster,
+                                        tenant,
+                                        tenant.callers().enteredFrom(node.tenant().callers()),
+                                        true)));
+        requireUnchanged(tenant, present);
+    }
+
+    private Credentials credentials(HttpServerRequest request) {
+        Credentials usual = HttpCredentials.of(request, cluster.users().areOn());
+        String token = request.getHeader("token");
+        return token == null ? usual : Credentials.of(token, null, null);
+    }
+
+    private static Origin origin(HttpServerRequest request) {
+        return new Origin(
+                Objects.toString(request.remoteAddress(), ""),
+                ClientPipeline.isGrpc(request) ? "grpc" : "rest");
+    }
+
+    /** Whether the sender of a request to "default" may know the tenants. Never fails. */
+    public CompletionStage<Boolean> isObserver(HttpServerRequest request) {
+        return node.tenant()
+                .callers()
+                .authenticate(
+                        credentials(request),
+                        origin(request),
+                        VertxInternals.channel(request).eventLoop())
+                .handle((caller, failure) -> failure == null && caller.isObserver());
+    }
+
+    private void refuse(RoutingContext routing, Throwable failure) {
+        if (ClientPipeline.isGrpc(routing.request())) {
+            GrpcMethods.refuse(routing.request(), failure);
+        } else {
+            cluster.rest().refuse(routing, failure);
+        }
+    }
+
+    @Override
+    public void ended(Tenant tenant) {
+        restricted(tenant);
+        Optional.ofNullable(entered.remove(tenant)).ifPresent(TenantEdge::close);
+    }
+
+    /** Its clients connect again, and are then judged by the new record. */
+    @Override
+    public void restricted(Tenant tenant) {
+        Optional.ofNullable(own.remove(tenant)).ifPresent(TenantEdge::close);
+    }
+}

@@ -1,0 +1,169 @@
+package io.metastore.apply;
+
+import io.metastore.alarm.AlarmStore;
+import io.metastore.api.TenantNames;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
+import io.metastore.api.etcdserverpb.AuthUserAddRequest;
+import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.metastore.auth.AuthState;
+import io.metastore.auth.AuthStore;
+import io.metastore.auth.RoleChanges;
+import io.metastore.auth.UserChanges;
+import io.metastore.command.TenantChange;
+import io.metastore.command.TenantOutcome;
+import io.metastore.command.TenantOutcome.Rejection;
+import io.metastore.command.TenantRecord;
+import io.metastore.engine.TenantBatch;
+import io.metastore.engine.WriteBatch;
+import io.metastore.mvcc.hash.RunningHash;
+import io.metastore.mvcc.row.MetaRows;
+import io.metastore.tenant.Register;
+import io.metastore.tenant.TenantRules;
+import io.metastore.tenant.TenantRules.Rejected;
+import io.metastore.tenant.TenantStore;
+
+/** Applies one change of the register. A rejected one has written nothing. */
+final class TenantApplier {
+    private final TenantStore store;
+    private final Register register;
+    private final WriteBatch batch;
+    private final TenantParts parts;
+
+    TenantApplier(TenantStore store, WriteBatch batch, TenantParts parts) {
+        this.store = store;
+        this.register = store.register();
+        this.batch = batch;
+        this.parts = parts;
+    }
+
+    TenantOutcome apply(TenantChange change) {
+        String name = change.getValues().getName();
+        long seed = change.getValues().getIdSeed();
+        try {
+            TenantRecord tenant =
+                    switch (change.getAction()) {
+                        case ADD ->
+                                add(TenantRules.added(register, change), change.getRootPassword());
+                        case SET -> set(TenantRules.whole(register, name), change);
+                        case REMOVE -> remove(TenantRules.expected(register, name, seed));
+                        case BEGIN_RESTORE -> beginRestore(TenantRules.whole(register, name), seed);
+                        case FINISH_RESTORE ->
+                                finishRestore(
+                                        TenantRules.whole(register, name),
+                                        TenantRules.expected(
+                                                register, name + TenantNames.RESTORE, seed));
+                        case UNSPECIFIED, UNRECOGNIZED ->
+                                throw new Rejected(Rejection.INVALID, "the action is unknown");
+                    };
+            return TenantOutcome.newBuilder().setTenant(tenant).build();
+        } catch (Rejected rejected) {
+            return TenantOutcome.newBuilder()
+                    .setRejection(rejected.kind())
+                    .setReason(rejected.getMessage())
+                    .build();
+        }
+    }
+
+    private TenantRecord add(TenantRecord tenant, String rootPassword) {
+        store.put(batch, tenant);
+        var rows = new TenantBatch(batch, tenant.getNumber());
+        RunningHash.begin(rows);
+        if (!rootPassword.isEmpty()) {
+            var users = new AuthStore(rows);
+            UserChanges.add(
+                    users.write(rows),
+                    AuthUserAddRequest.newBuilder()
+                            .setName(AuthState.ROOT)
+                            .setHashedPassword(rootPassword)
+                            .build());
+            RoleChanges.add(
+                    users.write(rows),
+                    AuthRoleAddRequest.newBuilder().setName(AuthState.ROOT).build());
+            UserChanges.grantRole(
+                    users.write(rows),
+                    AuthUserGrantRoleRequest.newBuilder()
+                            .setUser(AuthState.ROOT)
+                            .setRole(AuthState.ROOT)
+                            .build());
+            users.write(rows).enable();
+        }
+        rows.end();
+        return tenant;
+    }
+
+    private TenantRecord set(TenantRecord before, TenantChange change) {
+        Applier.Part part = partOf(before);
+        TenantRecord tenant =
+                TenantRules.changed(
+                        register, before, change, part.stores().auth().state().isEnabled());
+        store.put(batch, tenant);
+        if (tenant.getLimits().getQuotaBytes() > before.getLimits().getQuotaBytes()) {
+            // If it is still too low, the next write raises the alarm again.
+            AlarmStore alarms = part.stores().alarms();
+            alarms.raised().stream()
+                    .filter(alarm -> alarm.getAlarm() == AlarmType.NOSPACE)
+                    .forEach(alarm -> alarms.clear(part.context.batch(), alarm));
+        }
+        return tenant;
+    }
+
+    private TenantRecord remove(TenantRecord tenant) {
+        removeCopyOf(tenant);
+        end(tenant);
+        return tenant;
+    }
+
+    private void removeCopyOf(TenantRecord tenant) {
+        TenantRecord copy = register.named(tenant.getName() + TenantNames.RESTORE);
+        if (copy != null) {
+            end(copy);
+        }
+    }
+
+    private void end(TenantRecord tenant) {
+        parts.end(tenant.getNumber());
+        store.remove(batch, tenant.getNumber());
+    }
+
+    private TenantRecord beginRestore(TenantRecord tenant, long seed) {
+        removeCopyOf(tenant);
+        return add(
+                TenantRecord.newBuilder()
+                        .setNumber(register.history().getLastNumber() + 1)
+                        .setName(tenant.getName() + TenantNames.RESTORE)
+                        .setIdSeed(seed)
+                        .setLimits(tenant.getLimits())
+                        .build(),
+                "");
+    }
+
+    private TenantRecord finishRestore(TenantRecord replaced, TenantRecord copy) {
+        Applier.Part loaded = partOf(copy);
+        if (loaded.stores().standby().applied().getMode() != Mode.STANDBY) {
+            throw new Rejected(
+                    Rejection.CONFLICT, copy.getName() + " has not received a whole copy");
+        }
+        long seenRevision = MetaRows.revision(partOf(replaced).context.batch());
+        new ModeApplier(loaded.context, loaded.stores()).replace(seenRevision, copy.getIdSeed());
+        end(replaced);
+        TenantRecord tenant =
+                replaced.toBuilder()
+                        .setNumber(copy.getNumber())
+                        .setIdSeed(copy.getIdSeed())
+                        .build();
+        store.put(batch, tenant);
+        return tenant;
+    }
+
+    private Applier.Part partOf(TenantRecord tenant) {
+        Applier.Part part = parts.partOf(tenant.getNumber());
+        if (part == null) {
+            throw new Rejected(
+                    Rejection.CONFLICT,
+                    tenant.getName() + " has been added in the same moment; try again");
+        }
+        return part;
+    }
+}

@@ -1,0 +1,285 @@
+package io.metastore.cli.tool.snapshot;
+
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.EtcdError;
+import io.metastore.api.TenantNames;
+import io.metastore.api.tenant.BeginTenantRestoreRequest;
+import io.metastore.api.tenant.FinishTenantRestoreRequest;
+import io.metastore.api.tenant.RemoveTenantRequest;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantResponse;
+import io.metastore.backup.BackupReader;
+import io.metastore.backup.BaseSteps;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.BackupFlags;
+import io.metastore.cli.tool.ExitHook;
+import io.metastore.cli.tool.Progress;
+import io.metastore.cli.tool.ToolContext;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.agent.Members;
+import io.metastore.cli.tool.connection.TenantCalls;
+import io.metastore.cli.tool.tenant.TenantCommands;
+import io.metastore.cli.tool.tenant.TenantText;
+import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Location;
+import io.metastore.continuous.Replay;
+import io.metastore.continuous.RestorePoint;
+import io.metastore.continuous.WorkDirectory;
+import io.metastore.copy.Site;
+import io.metastore.copy.follower.Epoch;
+import io.metastore.copy.follower.FirstCopy;
+import io.metastore.s3.ObjectLocation;
+import io.metastore.text.ByteSize;
+import io.metastore.text.ExplainedFailure;
+import io.metastore.text.Reasons;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Replaces the data of one tenant with that of a backup. The backup is loaded into a copy beside
+ * the tenant, which then takes its place in one step.
+ */
+public final class TenantRestoreCommand {
+    /** A change of the leader causes a few. */
+    private static final int FAILURES_MAX = 20;
+
+    private final Invocation call;
+    private final Arguments flags;
+    private final String name;
+    private final String place;
+    private final String sourceTenant;
+    private final LocationOptions location;
+    private final PointOptions point;
+
+    private TenantRestoreCommand(Invocation call) {
+        this.call = call;
+        flags = call.arguments();
+        name = flags.word(0);
+        place = flags.word(1);
+        String other = TenantCalls.named(flags, "from-tenant");
+        sourceTenant = other.isEmpty() ? name : other;
+        location = new LocationOptions(flags, sourceTenant);
+        point = new PointOptions(flags);
+    }
+
+    public static Command command() {
+        return Command.of(
+                        "restore",
+                        "<name> <source>",
+                        "Replaces the data of one tenant with that of a backup, while the others go on.",
+                        call -> new TenantRestoreCommand(call).run())
+                .explained(
+                        """
+                        The source is a snapshot of MetaStore or etcd, or a continuous backup. Of the backup of a whole cluster, \
+                        it takes the tenant with the same name. The tenant must exist, and keeps its host names, authorities and limits; \
+                        keys, leases and users become those of the backup.
+
+                        The tenant serves its old data until the last step. Then its clients connect again and find a much higher revision, \
+                        so that watchers start over. Until then, the cluster needs room for both. It asks first, unless the tenant is empty.""")
+                .with(
+                        Flag.text(
+                                "from-tenant",
+                                "Take this tenant of a cluster's backup instead, or default."),
+                        TenantCommands.YES,
+                        BackupFlags.WORK_DIR,
+                        ToolContext.PROGRESS)
+                .with(PointOptions.FLAGS)
+                .with(BackupFlags.LOCATION)
+                .examples(
+                        "tenant restore acme acme.db",
+                        "# From a continuous backup, as it was just before a time:",
+                        "tenant restore acme s3://backups/prod --before 09:41:07",
+                        "# Beside the original, to look at it first:",
+                        "tenant add acme-old",
+                        "tenant restore acme-old s3://backups/prod --from-tenant acme --before 09:41:07");
+    }
+
+    private int run() {
+        TenantInfo tenant = TenantCommands.get(call).getTenant();
+        if (!tenant.getMode().equals("primary")) {
+            throw new ToolFailure("%s is a standby; promote it first".formatted(name));
+        }
+        try (WorkDirectory work = WorkOption.open(flags);
+                var unused = new ExitHook(work::close);
+                BaseSteps base = open(work.path())) {
+            long quota = tenant.getSettings().getLimits().getQuotaBytes();
+            if (base.bytes() >= quota) {
+                throw new ToolFailure(
+                        "the backup has %s with its history, and the quota is %s; raise it with metastore tenant set"
+                                .formatted(ByteSize.text(base.bytes()), ByteSize.text(quota)));
+            }
+            if (tenant.getKeys() > 0) {
+                TenantCommands.confirm(
+                        call,
+                        "This replaces the tenant %s (%s, at revision %d) with revision %d of the backup (%s)."
+                                .formatted(
+                                        name,
+                                        TenantText.size(tenant),
+                                        tenant.getRevision(),
+                                        base.revision(),
+                                        ByteSize.text(base.bytes())));
+            }
+            TenantResponse.Builder restored = replace(base).toBuilder();
+            TenantInfo now = restored.getTenant();
+            if (tenant.getAuthEnabled() && !now.getAuthEnabled()) {
+                restored.addWarnings(
+                        "authentication is off in the backup, and so in the tenant; see metastore tenant show "
+                                + name);
+            }
+            return TenantCommands.print(
+                    call,
+                    restored.build(),
+                    "Restored %d keys of revision %d to the tenant %s. It goes on at revision %d, so that watchers start over.\n"
+                            .formatted(now.getKeys(), base.revision(), name, now.getRevision()));
+        } catch (IOException e) {
+            throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
+        }
+    }
+
+    private BaseSteps open(Path room) {
+        if (point.areGiven()
+                || (!ObjectLocation.isMeant(place) && Files.isDirectory(Path.of(place)))) {
+            return replayed(room);
+        }
+        try {
+            return SnapshotSource.read(
+                    SnapshotPlace.of(place, location),
+                    "cannot read " + place,
+                    snapshot -> {
+                        try (Progress shown = call.context().progress("")) {
+                            BackupReader reader =
+                                    location.ofTenant(snapshot.open(room, location.key(), shown));
+                            reader.verifyHash();
+                            return reader.steps();
+                        }
+                    });
+        } catch (ToolFailure | ToolUsageException e) {
+            if (!location.explains(place, e)) {
+                throw e;
+            }
+            return replayed(room);
+        }
+    }
+
+    private BaseSteps replayed(Path room) {
+        return location.use(
+                place,
+                (shelf, key) -> {
+                    Catalog catalog = Catalog.read(Location.open(shelf, key));
+                    RestorePoint found = point.find(catalog, call.console());
+                    refuseDefault(found.chapter().getPosition().getClusterId());
+                    found.lackOfUsers().ifPresent(lack -> point.warn(lack, call.console()));
+                    Path file = room.resolve("restored.db");
+                    try (var shown = new ReplayProgress(call.context())) {
+                        new Replay(catalog, found, room.resolve("replay"), shown.watchers())
+                                .writeTo(file);
+                    }
+                    return new BaseSteps(file);
+                });
+    }
+
+    /** A location that has never had tenants looks like that of one tenant. */
+    private void refuseDefault(long backedUpId) {
+        try (Site cluster = Members.site(TenantCommands.options(call))) {
+            if (!sourceTenant.equals(TenantNames.DEFAULT)
+                    && cluster.memberStatus().getHeader().getClusterId() == backedUpId) {
+                throw new ToolFailure(
+                        "%s has only the tenant default, and nothing of %s. If you want that data in %s, give --from-tenant default"
+                                .formatted(place, sourceTenant, name));
+            }
+        }
+    }
+
+    private TenantResponse replace(BaseSteps base) {
+        TenantInfo copy =
+                TenantCommands.send(
+                                call,
+                                tenants ->
+                                        tenants.beginTenantRestore(
+                                                BeginTenantRestoreRequest.newBuilder()
+                                                        .setName(name)
+                                                        .build()))
+                        .getTenant();
+        try (var unused = new ExitHook(() -> discard(copy))) {
+            try (Site target = Members.site(TenantCommands.options(call).inTenant(copy.getName()));
+                    Progress shown = call.context().progress("")) {
+                FirstCopy.load(
+                        target,
+                        base,
+                        observer(),
+                        bytes -> shown.at("loading:", bytes, base.bytes()));
+            }
+            var finish =
+                    FinishTenantRestoreRequest.newBuilder()
+                            .setName(name)
+                            .setClusterId(copy.getClusterId());
+            return TenantCommands.send(
+                    call, tenants -> tenants.finishTenantRestore(finish.build()));
+        } catch (ExplainedFailure e) {
+            return afterFailure(copy, e);
+        }
+    }
+
+    private static Epoch.Observer observer() {
+        var failures = new AtomicInteger();
+        return failure -> {
+            String reason =
+                    failure.getCause() instanceof StatusRuntimeException sent
+                            ? String.valueOf(sent.getStatus().getDescription())
+                            : "";
+            if (reason.equals(EtcdError.NO_SPACE.message())) {
+                throw new ExplainedFailure(
+                        "the backup does not fit into the quota of the tenant, or beside it into that of the cluster",
+                        failure);
+            }
+            if (failures.incrementAndGet() > FAILURES_MAX) {
+                throw failure;
+            }
+        };
+    }
+
+    /**
+     * The last step may have taken effect, although its response is missing. Once the copy is gone,
+     * it no longer can.
+     */
+    private TenantResponse afterFailure(TenantInfo copy, ExplainedFailure failure) {
+        discard(copy);
+        TenantResponse now;
+        try {
+            now = TenantCommands.get(call);
+        } catch (ExplainedFailure unknown) {
+            throw new ToolFailure(
+                    "%s. Run the command again; if metastore tenant list shows %s, nothing was replaced"
+                            .formatted(failure.getMessage(), copy.getName()),
+                    failure);
+        }
+        if (now.getTenant().getClusterId() != copy.getClusterId()) {
+            throw new ToolFailure(
+                    "%s. The tenant %s is unchanged".formatted(failure.getMessage(), name),
+                    failure);
+        }
+        return now;
+    }
+
+    private void discard(TenantInfo copy) {
+        try {
+            var unused =
+                    TenantCommands.send(
+                            call,
+                            tenants ->
+                                    tenants.removeTenant(
+                                            RemoveTenantRequest.newBuilder()
+                                                    .setName(copy.getName())
+                                                    .setClusterId(copy.getClusterId())
+                                                    .build()));
+        } catch (ExplainedFailure goneOrAway) {
+            // The next restore removes it.
+        }
+    }
+}

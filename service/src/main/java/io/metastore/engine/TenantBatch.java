@@ -1,0 +1,115 @@
+package io.metastore.engine;
+
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a batch that belongs to one tenant. It keeps the {@link TenantUsage} up. */
+public final class TenantBatch extends TenantView implements WriteBatch {
+    /** What a version takes besides its record, in all keyspaces together. */
+    private static final int VERSION_BYTES = 200;
+
+    /** The same for a lease, a user or a role. */
+    private static final int ROW_BYTES = 50;
+
+    private final WriteBatch batch;
+    private final TenantUsage before;
+    private long bytes;
+    private long keys;
+
+    /** The key that was read last. A write of it usually follows. */
+    private byte @Nullable [] lastKey;
+
+    private boolean lastExists;
+
+    /**
+     * @param batch that of the cluster
+     * @throws io.metastore.api.EtcdException if the tenant does not exist
+     */
+    public TenantBatch(WriteBatch batch, int number) {
+        super(batch, number);
+        this.batch = batch;
+        before = TenantUsage.require(batch, number);
+        bytes = before.bytes();
+        keys = before.keys();
+    }
+
+    @Override
+    public byte @Nullable [] get(Keyspace keyspace, byte[] key) {
+        byte[] value = super.get(keyspace, key);
+        if (keyspace == Keyspace.LATEST) {
+            lastKey = key;
+            lastExists = value != null;
+        }
+        return value;
+    }
+
+    @Override
+    public void put(Keyspace keyspace, byte[] key, byte[] value) {
+        account(keyspace, key, Objects.requireNonNull(value));
+        batch.put(keyspace.twin(), stored(key), value);
+    }
+
+    @Override
+    public void putShared(byte[] key, byte[] historyKey, byte[] value) {
+        account(Keyspace.LATEST, key, value);
+        batch.putSharedTwin(stored(key), stored(historyKey), value);
+    }
+
+    @Override
+    public void delete(Keyspace keyspace, byte[] key) {
+        account(keyspace, key, null);
+        batch.delete(keyspace.twin(), stored(key));
+    }
+
+    private void account(Keyspace keyspace, byte[] key, byte @Nullable [] value) {
+        switch (keyspace) {
+            case LATEST -> {
+                boolean existed =
+                        Arrays.equals(key, lastKey) ? lastExists : get(keyspace, key) != null;
+                keys += (value == null ? 0 : 1) - (existed ? 1 : 0);
+                lastKey = null;
+            }
+            // A version is never replaced.
+            case HISTORY ->
+                    bytes +=
+                            value == null
+                                    ? -size(get(keyspace, key), VERSION_BYTES)
+                                    : size(value, VERSION_BYTES);
+            case LEASE, AUTH ->
+                    bytes +=
+                            size(value, key.length + ROW_BYTES)
+                                    - size(get(keyspace, key), key.length + ROW_BYTES);
+            default -> {}
+        }
+    }
+
+    private static long size(byte @Nullable [] value, int overhead) {
+        return value == null ? 0 : (long) value.length + overhead;
+    }
+
+    /**
+     * Stores the usage, for a caller that commits the batch of the cluster. No write may follow.
+     */
+    public void end() {
+        if (bytes != before.bytes() || keys != before.keys()) {
+            new TenantUsage(bytes, keys).write(batch, number);
+        }
+    }
+
+    @Override
+    public void applied(long index, long term) {
+        batch.applied(index, term);
+    }
+
+    @Override
+    public void commit() {
+        end();
+        batch.commit();
+    }
+
+    @Override
+    public void close() {
+        batch.close();
+    }
+}

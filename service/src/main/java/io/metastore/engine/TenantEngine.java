@@ -1,0 +1,104 @@
+package io.metastore.engine;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One tenant's part of the engine of a cluster, as an engine of its own. It holds no resources.
+ * Once the tenant has been removed, batches and snapshots fail with TENANT_GONE.
+ */
+public final class TenantEngine extends TenantView implements Engine {
+    private final Engine cluster;
+    private final Runnable flush;
+
+    /**
+     * @param flush stands for {@link Engine#flush}, so that many tenants can share one
+     */
+    public TenantEngine(Engine cluster, int number, Runnable flush) {
+        super(cluster, number);
+        this.cluster = cluster;
+        this.flush = flush;
+    }
+
+    /** Zeros after the removal. */
+    public TenantUsage usage() {
+        return Objects.requireNonNullElse(TenantUsage.read(cluster, number), new TenantUsage(0, 0));
+    }
+
+    @Override
+    public long countUpTo(Keyspace keyspace, byte[] from, byte @Nullable [] to, long max) {
+        return keyspace == Keyspace.LATEST && from.length == 0 && to == null
+                ? Math.min(max, usage().keys())
+                : super.countUpTo(keyspace, from, to, max);
+    }
+
+    @Override
+    public WriteBatch begin() {
+        WriteBatch batch = cluster.begin();
+        try {
+            return new TenantBatch(batch, number);
+        } catch (RuntimeException e) {
+            batch.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public Snapshot snapshot() {
+        return partOf(cluster.snapshot());
+    }
+
+    @Override
+    public Snapshot briefSnapshot() {
+        return partOf(cluster.briefSnapshot());
+    }
+
+    private Snapshot partOf(Snapshot snapshot) {
+        try {
+            return new TenantSnapshot(snapshot, number);
+        } catch (RuntimeException e) {
+            snapshot.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void restore(SnapshotSource source) {
+        throw new UnsupportedOperationException("a snapshot replaces the state of all tenants");
+    }
+
+    @Override
+    public void flush() {
+        flush.run();
+    }
+
+    @Override
+    public long appliedIndex() {
+        return cluster.appliedIndex();
+    }
+
+    @Override
+    public long sizeBytes() {
+        return usage().bytes();
+    }
+
+    @Override
+    public long sizeInUseBytes() {
+        return sizeBytes();
+    }
+
+    @Override
+    public long nativeMemoryBytes() {
+        return 0;
+    }
+
+    @Override
+    public void defragment() {
+        // Its size has no unused space, and the files are the cluster's.
+    }
+
+    @Override
+    public void close() {
+        // The cluster closes its engine.
+    }
+}

@@ -1,0 +1,219 @@
+package io.metastore.grpc;
+
+import io.grpc.BindableService;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import io.metastore.api.EtcdError;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.etcdserverpb.AuthGrpc;
+import io.metastore.api.etcdserverpb.ClusterGrpc;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.LeaseGrpc;
+import io.metastore.api.etcdserverpb.MaintenanceGrpc;
+import io.metastore.api.etcdserverpb.WatchGrpc;
+import io.metastore.api.healthpb.HealthGrpc;
+import io.metastore.api.raftkv.RaftKVServiceGrpc;
+import io.metastore.api.v3electionpb.ElectionGrpc;
+import io.metastore.api.v3lockpb.LockGrpc;
+import io.metastore.grpc.interceptor.CallRules;
+import io.metastore.grpc.interceptor.CallSpans;
+import io.metastore.grpc.transport.GrpcRoute;
+import io.metastore.message.MessageWork;
+import io.metastore.node.Node;
+import io.metastore.node.Tenant;
+import io.metastore.node.access.Callers;
+import io.quarkus.grpc.reflection.service.ReflectionServiceV1;
+import io.quarkus.grpc.reflection.service.ReflectionServiceV1alpha;
+import io.vertx.core.http.HttpServerRequest;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The gRPC methods of the tenant "default", and what each other tenant has in their place. Any
+ * thread.
+ */
+public final class GrpcMethods {
+    /** Allowance for the size of a message beyond the maximum request size. */
+    private static final int MESSAGE_OVERHEAD_BYTES = 512 * 1024;
+
+    /** They know no data. */
+    private static final Set<String> SHARED_SERVICES =
+            Set.of(
+                    HealthGrpc.SERVICE_NAME,
+                    "grpc.reflection.v1.ServerReflection",
+                    "grpc.reflection.v1alpha.ServerReflection");
+
+    private static final Set<String> TENANT_SERVICES =
+            Set.of(
+                    KVGrpc.SERVICE_NAME,
+                    WatchGrpc.SERVICE_NAME,
+                    LeaseGrpc.SERVICE_NAME,
+                    AuthGrpc.SERVICE_NAME,
+                    LockGrpc.SERVICE_NAME,
+                    ElectionGrpc.SERVICE_NAME,
+                    RaftKVServiceGrpc.SERVICE_NAME);
+
+    /** A method that is not listed is only for the administrator, and concerns the cluster. */
+    private static final Set<String> TENANT_METHODS =
+            names(
+                    ClusterGrpc.getMemberListMethod(),
+                    MaintenanceGrpc.getStatusMethod(),
+                    MaintenanceGrpc.getAlarmMethod(),
+                    MaintenanceGrpc.getDefragmentMethod(),
+                    MaintenanceGrpc.getHashMethod(),
+                    MaintenanceGrpc.getHashKVMethod(),
+                    MaintenanceGrpc.getSnapshotMethod(),
+                    AdminGrpc.getVersionMethod(),
+                    AdminGrpc.getSearchMethod(),
+                    AdminGrpc.getTopMethod(),
+                    AdminGrpc.getTopSpaceMethod(),
+                    AdminGrpc.getRevisionAtMethod(),
+                    AdminGrpc.getRevisionTimesMethod(),
+                    AdminGrpc.getStandbyStatusMethod(),
+                    AdminGrpc.getReportBackupMethod());
+
+    /** In a tenant, the administrator also has these. */
+    private static final Set<String> IMPORTS =
+            names(AdminGrpc.getChangeModeMethod(), AdminGrpc.getImportChangesMethod());
+
+    /** The administrator signs in at "default". */
+    private static final String SIGN_IN = AuthGrpc.getAuthenticateMethod().getFullMethodName();
+
+    private final Node node;
+    private final List<ServerInterceptor> interceptors;
+    private final List<ServerServiceDefinition> ofCluster;
+    private final MessageWork work;
+
+    /**
+     * @param interceptors the last one runs first
+     */
+    public GrpcMethods(
+            Node node,
+            List<BindableService> services,
+            List<ServerInterceptor> interceptors,
+            MessageWork work) {
+        this.node = node;
+        this.interceptors = List.copyOf(interceptors);
+        this.work = work;
+        List<BindableService> served = new ArrayList<>(services);
+        var definitions = services.stream().map(BindableService::bindService).toList();
+        served.add(new ReflectionServiceV1(definitions));
+        served.add(new ReflectionServiceV1alpha(definitions));
+        ofCluster =
+                served.stream()
+                        .map(service -> ServerInterceptors.intercept(service, interceptors))
+                        .toList();
+    }
+
+    private static Set<String> names(MethodDescriptor<?, ?>... methods) {
+        return Stream.of(methods)
+                .map(MethodDescriptor::getFullMethodName)
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Those of "default", with their interceptors. */
+    public List<ServerServiceDefinition> ofCluster() {
+        return ofCluster;
+    }
+
+    /**
+     * The same methods for another tenant.
+     *
+     * @param entered whether they are for the administrator, and not for the tenant's own clients
+     */
+    public List<ServerServiceDefinition> ofTenant(
+            Tenant tenant, Callers callers, CallRules rules, boolean entered) {
+        List<ServerInterceptor> passed =
+                interceptors.stream()
+                        .map(one -> one instanceof CallRules ? rules : one)
+                        .map(
+                                one ->
+                                        one instanceof CallSpans spans
+                                                ? spans.ofTenant(tenant::name)
+                                                : one)
+                        .toList();
+        Map<String, ServerMethodDefinition<?, ?>> own = new HashMap<>();
+        for (BindableService service : services(new Calls(callers), tenant)) {
+            ServerInterceptors.intercept(service, passed)
+                    .getMethods()
+                    .forEach(
+                            method ->
+                                    own.put(
+                                            method.getMethodDescriptor().getFullMethodName(),
+                                            method));
+        }
+        List<ServerServiceDefinition> all = new ArrayList<>();
+        for (ServerServiceDefinition service : ofCluster) {
+            String serviceName = service.getServiceDescriptor().getName();
+            ServerServiceDefinition.Builder chosen = ServerServiceDefinition.builder(serviceName);
+            for (ServerMethodDefinition<?, ?> method : service.getMethods()) {
+                String name = method.getMethodDescriptor().getFullMethodName();
+                boolean ofTenant =
+                        TENANT_SERVICES.contains(serviceName) || TENANT_METHODS.contains(name);
+                if (entered
+                        ? (ofTenant && !SIGN_IN.equals(name)) || IMPORTS.contains(name)
+                        : ofTenant) {
+                    chosen.addMethod(Objects.requireNonNull(own.get(name), name));
+                } else {
+                    ServerMethodDefinition<?, ?> other =
+                            entered || SHARED_SERVICES.contains(serviceName)
+                                    ? method
+                                    : refused(method);
+                    chosen.addMethod(other);
+                }
+            }
+            all.add(chosen.build());
+        }
+        return all;
+    }
+
+    private List<BindableService> services(Calls calls, Tenant tenant) {
+        return List.of(
+                new KvGrpcService(calls, tenant),
+                new WatchGrpcService(calls, tenant),
+                new LeaseGrpcService(calls, tenant),
+                new AuthGrpcService(calls, tenant),
+                new LockGrpcService(calls, tenant),
+                new ElectionGrpcService(calls, tenant),
+                new RaftKvGrpcService(calls, tenant),
+                new ClusterGrpcService(calls, tenant),
+                new MaintenanceGrpcService(calls, node, tenant),
+                new AdminGrpcService(calls, node, tenant));
+    }
+
+    private static <Q, A> ServerMethodDefinition<Q, A> refused(
+            ServerMethodDefinition<Q, A> method) {
+        return method.withServerCallHandler(
+                (call, headers) -> {
+                    call.close(EtcdError.NOT_FOR_TENANTS.toStatus(), new Metadata());
+                    return new ServerCall.Listener<>() {};
+                });
+    }
+
+    /** Serves one of the lists of methods. */
+    public GrpcRoute route(List<ServerServiceDefinition> methods) {
+        List<BindableService> services =
+                methods.stream().<BindableService>map(service -> () -> service).toList();
+        return new GrpcRoute(
+                services,
+                List.of(),
+                node.parts().settings().proposals().requestBytesMax() + MESSAGE_OVERHEAD_BYTES,
+                work);
+    }
+
+    /** Ends a call that no service has seen. */
+    public static void refuse(HttpServerRequest request, Throwable failure) {
+        GrpcRoute.refuse(request, Calls.status(failure).getStatus());
+    }
+}

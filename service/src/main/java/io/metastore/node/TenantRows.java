@@ -1,0 +1,75 @@
+package io.metastore.node;
+
+import io.metastore.engine.Engine;
+import io.metastore.engine.TenantSweep;
+import io.metastore.node.runtime.NodeEnvironment;
+import io.metastore.node.runtime.TaskScheduler;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/**
+ * The work on the engine that all tenants share: one flush for many compactions, and deleting the
+ * rows of those that were removed. It runs on the thread of compactions; any thread may ask for it.
+ */
+final class TenantRows {
+    static final long FLUSH_MILLIS = 30_000;
+
+    /** Leaves most of the time to writes. */
+    private static final long STEP_PAUSE_MILLIS = 4;
+
+    private final Engine engine;
+    private final TaskScheduler thread;
+    private final Consumer<Throwable> failed;
+    private final AtomicBoolean flushing = new AtomicBoolean();
+    private boolean sweeping;
+
+    TenantRows(Engine engine, NodeEnvironment environment) {
+        this.engine = engine;
+        thread = environment.compaction();
+        failed = environment.events()::failed;
+    }
+
+    /** An engine on disk releases space only once the deletions are written. */
+    void flushSoon() {
+        if (flushing.compareAndSet(false, true)) {
+            later(
+                    FLUSH_MILLIS,
+                    () -> {
+                        flushing.set(false);
+                        engine.flush();
+                    });
+        }
+    }
+
+    void sweep() {
+        later(
+                0,
+                () -> {
+                    if (!sweeping) {
+                        step();
+                    }
+                });
+    }
+
+    private void step() {
+        boolean before = sweeping;
+        sweeping = TenantSweep.step(engine);
+        if (sweeping) {
+            later(STEP_PAUSE_MILLIS, this::step);
+        } else if (before) {
+            flushSoon();
+        }
+    }
+
+    private void later(long millis, Runnable work) {
+        thread.after(
+                millis,
+                () -> {
+                    try {
+                        work.run();
+                    } catch (RuntimeException e) {
+                        failed.accept(e);
+                    }
+                });
+    }
+}

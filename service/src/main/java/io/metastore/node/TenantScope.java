@@ -1,0 +1,144 @@
+package io.metastore.node;
+
+import io.metastore.api.tenant.TenantLimits;
+import io.metastore.command.TenantRecord;
+import io.metastore.engine.Engine;
+import io.metastore.log.AuditLog;
+import io.metastore.log.LogLine;
+import io.metastore.node.access.Pacing;
+import io.metastore.node.limits.TenantCounts;
+import io.metastore.node.limits.TenantPacing;
+import io.metastore.node.limits.TenantProposer;
+import io.metastore.node.limits.TenantThreads;
+import io.metastore.node.maintenance.AutoCompactionSettings;
+import io.metastore.node.maintenance.CompactionSettings;
+import io.metastore.node.replication.Proposer;
+import io.metastore.node.runtime.NodeEnvironment;
+import io.metastore.node.runtime.NodeEvents;
+import io.metastore.node.state.Stores;
+import io.metastore.verification.Inconsistency;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a tenant besides "default" has in place of the member's settings, threads and log. Any
+ * thread.
+ */
+final class TenantScope {
+    final TenantCounts counts;
+
+    /** The backups that all these tenants together may still send. */
+    final Semaphore backups;
+
+    private final Node node;
+    private final NodeEnvironment environment;
+    private volatile TenantRecord record;
+    private @Nullable TenantPacing pacing;
+
+    TenantScope(Node node, TenantRecord record, Semaphore backups) {
+        this.node = node;
+        this.record = record;
+        this.backups = backups;
+        NodeEnvironment shared = node.environment;
+        counts = new TenantCounts(shared.nanoTime().getAsLong());
+        environment =
+                new NodeEnvironment(
+                        new TenantThreads(shared, () -> limits().getScanPercent(), counts),
+                        shared.nanoTime(),
+                        shared.wallMillis(),
+                        shared.randomLongs(),
+                        shared.meters(),
+                        new Events(shared.events()));
+    }
+
+    TenantRecord record() {
+        return record;
+    }
+
+    TenantLimits limits() {
+        return record.getLimits();
+    }
+
+    /** Apply thread. */
+    void change(TenantRecord next) {
+        record = next;
+        Objects.requireNonNull(pacing).limitsChanged();
+    }
+
+    NodeEnvironment environment() {
+        return environment;
+    }
+
+    Proposer proposer(Stores stores) {
+        return new TenantProposer(
+                node.proposals(),
+                this::record,
+                stores.state(),
+                stores.engine()::sizeBytes,
+                counts,
+                node.settings.auth().bcryptCost());
+    }
+
+    /** Called once. */
+    Pacing pacing(Engine engine) {
+        pacing = new TenantPacing(this::limits, engine, counts, environment);
+        return pacing;
+    }
+
+    CompactionSettings compaction() {
+        CompactionSettings member = node.settings.compaction();
+        return new CompactionSettings(
+                member.rowsPerStep(),
+                member.pauseMillis(),
+                retention(limits().getRetentionSeconds()));
+    }
+
+    static AutoCompactionSettings retention(long seconds) {
+        return new AutoCompactionSettings(
+                AutoCompactionSettings.Mode.PERIODIC, TimeUnit.SECONDS.toMillis(seconds));
+    }
+
+    /** Names the tenant in each line. */
+    private final class Events implements NodeEvents {
+        private final NodeEvents member;
+
+        Events(NodeEvents member) {
+            this.member = member;
+        }
+
+        /** Every user of "default" can read the timeline, so the line is only for the log. */
+        @Override
+        public void happened(LogLine line) {
+            Map<String, Object> facts = new LinkedHashMap<>(line.facts());
+            facts.remove(LogLine.EVENT);
+            member.happened(
+                    new LogLine(line.level(), line.message(), line.details(), facts)
+                            .detail("tenant", record.getName()));
+        }
+
+        @Override
+        public Supplier<String> tenant() {
+            return () -> record.getName();
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            member.failed(cause);
+        }
+
+        @Override
+        public AuditLog auditLog() {
+            return member.auditLog();
+        }
+
+        @Override
+        public void inconsistent(Inconsistency inconsistency) {
+            member.inconsistent(inconsistency);
+        }
+    }
+}

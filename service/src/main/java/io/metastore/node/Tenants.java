@@ -1,0 +1,275 @@
+package io.metastore.node;
+
+import com.google.protobuf.ByteString;
+import io.metastore.api.tenant.TenantLimits;
+import io.metastore.apply.Applier;
+import io.metastore.apply.EntryResult;
+import io.metastore.command.TenantAuthority;
+import io.metastore.command.TenantRecord;
+import io.metastore.metrics.Meters;
+import io.metastore.node.limits.TenantProposer;
+import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.node.state.EntryApplier;
+import io.metastore.peer.TenantLoadsResponse;
+import io.metastore.tenant.Register;
+import io.metastore.watch.WatchLimits;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tenants besides "default". It creates and ends them as the register changes, and does their
+ * periodic work in one walk, so that a tenant has no timer of its own. Only the apply thread
+ * changes it; any thread reads.
+ */
+public final class Tenants {
+    /** How often rates are sampled, and sizes are compared with quotas. */
+    static final long SAMPLE_MILLIS = 10_000;
+
+    /** A register that has been committed, with its tenants. */
+    public static final class Present {
+        private final Register register;
+        private final Map<Integer, Tenant> byNumber;
+
+        private Present(Register register, Map<Integer, Tenant> byNumber) {
+            this.register = register;
+            this.byNumber = byNumber;
+        }
+
+        public Register register() {
+            return register;
+        }
+
+        public @Nullable Tenant numbered(int number) {
+            return byNumber.get(number);
+        }
+
+        public @Nullable Tenant named(String name) {
+            TenantRecord record = register.named(name);
+            return record == null ? null : numbered(record.getNumber());
+        }
+    }
+
+    /** Learns of a change on the apply thread, and must not block. */
+    public interface Listener {
+        /** The tenant has been removed or replaced. */
+        void ended(Tenant tenant);
+
+        /** Some of its clients may no longer be admitted. */
+        void restricted(Tenant tenant);
+    }
+
+    final TenantSums sums = new TenantSums();
+    private final Node node;
+    private final TenantRows rows;
+    private final Semaphore backups;
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private volatile Present present;
+    private volatile NodeSettings settings;
+
+    /** Whether all tenants together have as many watchers as the member may have. */
+    private volatile boolean crowded;
+
+    Tenants(Node node) {
+        this.node = node;
+        settings = node.settings;
+        rows = new TenantRows(node.stores.engine(), node.environment);
+        backups = new Semaphore(settings.values().count("max-concurrent-snapshots"));
+        present = new Present(node.stores.tenants().register(), Map.of());
+    }
+
+    public Present present() {
+        return present;
+    }
+
+    /** In the order in which they were added. */
+    public Collection<Tenant> all() {
+        return Collections.unmodifiableCollection(present.byNumber.values());
+    }
+
+    public void onChange(Listener listener) {
+        listeners.add(listener);
+    }
+
+    void measure(Meters meters) {
+        meters.gauge("metastore_tenants", "Number of tenants besides default.", () -> all().size());
+    }
+
+    /** Opens the tenants of the stored state, before the log is applied. */
+    void open() {
+        follow();
+    }
+
+    /** Begins the periodic work. */
+    void start() {
+        TaskScheduler timer = node.environment.timer();
+        timer.every(Tenant.LEASE_TICK_MILLIS, () -> tick(timer.nanoTime()));
+        node.environment.background().every(SAMPLE_MILLIS, () -> sample(timer.nanoTime()));
+    }
+
+    private void tick(long nowNanos) {
+        boolean leads = node.leadership().isSelf();
+        boolean leases = false;
+        long watchers = 0;
+        for (Tenant tenant : all()) {
+            if (leads && tenant.leaseCount() > 0) {
+                tenant.expirer().expireIfDue();
+                leases = true;
+            }
+            if (tenant.watches().stats().streams() > 0) {
+                tenant.watches().tick(nowNanos);
+                watchers += tenant.watches().stats().watchers();
+            }
+        }
+        if (leases) {
+            node.tenant().expirer().tickForTenants(node.stores.clockMillis());
+        }
+        if (crowded != watchers >= settings.watches().watchersMax()) {
+            crowded = !crowded;
+            all().forEach(this::limit);
+        }
+    }
+
+    private void sample(long nowNanos) {
+        for (Tenant tenant : all()) {
+            tenant.counts().sample(nowNanos);
+            tenant.maintenance().quotaWarning().tick();
+        }
+    }
+
+    /** The load at this member. */
+    public TenantLoadsResponse loads() {
+        var loads = TenantLoadsResponse.newBuilder();
+        all().forEach(
+                        tenant ->
+                                loads.putLoads(
+                                        tenant.number(),
+                                        tenant.counts()
+                                                .load()
+                                                .setWatchers(tenant.watches().stats().watchers())
+                                                .build()));
+        return loads.build();
+    }
+
+    /** The member has reloaded its settings. */
+    void change(NodeSettings reloaded) {
+        settings = reloaded;
+        all().forEach(this::limit);
+    }
+
+    @Nullable Applier applier(int number) {
+        Tenant tenant = present.numbered(number);
+        return tenant == null ? null : tenant.applier;
+    }
+
+    /** An entry has been committed. */
+    void applied(EntryResult.Tenants result) {
+        Register register = node.stores.tenants().register();
+        for (EntryResult.Part part : result.parts()) {
+            Tenant tenant = present.numbered(part.tenant());
+            if (tenant != null && register.numbered(part.tenant()) != null) {
+                EntryApplier.publish(tenant.stores, tenant.watches(), part.result());
+                if (part.result().compacted()) {
+                    tenant.maintenance().compaction().wake();
+                }
+            }
+        }
+        if (result.registerChanged()) {
+            follow();
+        }
+    }
+
+    /** A snapshot has replaced the state. It may have other tenants. */
+    void stateReplaced() {
+        for (Tenant tenant : all()) {
+            if (node.stores.tenants().register().numbered(tenant.number()) != null) {
+                tenant.stores.state().reload();
+                tenant.watches().reset(tenant.revision());
+                tenant.maintenance().compaction().wake();
+            }
+        }
+        follow();
+    }
+
+    private void follow() {
+        Register register = node.stores.tenants().register();
+        Map<Integer, Tenant> ended = new HashMap<>(present.byNumber);
+        Map<Integer, Tenant> next = new TreeMap<>();
+        List<Tenant> restricted = new ArrayList<>();
+        for (TenantRecord record : register.all()) {
+            Tenant tenant = ended.remove(record.getNumber());
+            if (tenant == null) {
+                tenant = begin(record);
+            } else if (!tenant.record().equals(record)) {
+                if (isRestricted(tenant.record(), record)) {
+                    restricted.add(tenant);
+                }
+                Objects.requireNonNull(tenant.scope).change(record);
+                limit(tenant);
+            }
+            next.put(record.getNumber(), tenant);
+        }
+        present = new Present(register, new LinkedHashMap<>(next));
+        restricted.forEach(tenant -> listeners.forEach(listener -> listener.restricted(tenant)));
+        ended.values().forEach(this::end);
+        if (register.isUsed()) {
+            rows.sweep();
+        }
+    }
+
+    /**
+     * Whether a change may exclude clients. A renewed certificate has the same key, and admits the
+     * same ones.
+     */
+    public static boolean isRestricted(TenantRecord before, TenantRecord after) {
+        return !after.getHostsList().containsAll(before.getHostsList())
+                || !keys(after).containsAll(keys(before))
+                || keys(after).isEmpty() != keys(before).isEmpty()
+                || (before.getOpen() && !after.getOpen());
+    }
+
+    private static List<ByteString> keys(TenantRecord tenant) {
+        return tenant.getAuthoritiesList().stream().map(TenantAuthority::getKeyDigest).toList();
+    }
+
+    private Tenant begin(TenantRecord record) {
+        var tenant =
+                new Tenant(
+                        node,
+                        node.stores.ofTenant(record.getNumber(), rows::flushSoon),
+                        new TenantScope(node, record, backups));
+        sums.add(tenant);
+        limit(tenant);
+        tenant.maintenance().compaction().start();
+        return tenant;
+    }
+
+    private void limit(Tenant tenant) {
+        TenantLimits limits = tenant.limits();
+        WatchLimits member = settings.watches();
+        long watchers =
+                Math.min(limits.getWatchers(), member.watchersMax() / TenantProposer.SHARES);
+        tenant.watches().setLimits(member.withWatchersMax(crowded ? 1 : Math.max(1, watchers)));
+        tenant.guards().setQuotaBytes(limits.getQuotaBytes());
+        tenant.maintenance()
+                .compaction()
+                .setAutomatic(TenantScope.retention(limits.getRetentionSeconds()));
+        tenant.authentication().setWaitingPasswordsMax(settings.auth().waitingPasswordsMax());
+    }
+
+    private void end(Tenant tenant) {
+        sums.remove(tenant);
+        tenant.maintenance().compaction().setAutomatic(TenantScope.retention(0));
+        tenant.watches().close();
+        listeners.forEach(listener -> listener.ended(tenant));
+    }
+}

@@ -1,0 +1,33 @@
+package io.metastore.node.access;
+
+import com.google.protobuf.Message;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Holds the requests of a tenant to its limits. Any thread. */
+public interface Pacing {
+    /** For the tenant "default", which has only the limits of the member. */
+    Pacing NONE =
+            new Pacing() {
+                @Override
+                public <T> CompletionStage<T> run(
+                        Message request,
+                        RequestKind kind,
+                        Caller caller,
+                        Supplier<CompletionStage<T>> operation) {
+                    return operation.get();
+                }
+            };
+
+    /**
+     * Runs a permitted operation at once, or later on the caller's executor.
+     *
+     * @throws io.metastore.api.EtcdException if it would have to wait too long. The stage may fail
+     *     so, too
+     */
+    <T> CompletionStage<T> run(
+            Message request,
+            RequestKind kind,
+            Caller caller,
+            Supplier<CompletionStage<T>> operation);
+}

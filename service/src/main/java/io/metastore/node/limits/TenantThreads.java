@@ -1,0 +1,190 @@
+package io.metastore.node.limits;
+
+import io.metastore.api.EtcdError;
+import io.metastore.api.EtcdException;
+import io.metastore.node.runtime.NodeEnvironment;
+import io.metastore.node.runtime.NodeExecutors;
+import io.metastore.node.runtime.TaskScheduler;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * The threads of the node as one tenant has them. Its large reads take at most one thread of each
+ * pool, and together at most its {@code scan-percent} of the time of one.
+ */
+public final class TenantThreads implements NodeExecutors {
+    /** Large reads of one tenant that may wait for each pool. */
+    static final int WAITING_MAX = 256;
+
+    /** After a quiet time, the share of so many seconds can be used at once. */
+    private static final int BURST_SECONDS = 5;
+
+    private static final long BUSY_MILLIS = 100;
+    private static final double NANOS_PER_PERCENT = 1e7;
+
+    private final NodeExecutors node;
+    private final TaskScheduler timer;
+    private final LongSupplier percent;
+    private final TokenBucket time;
+    private final Executor workers;
+    private final Executor browsing;
+    private final Executor replays;
+    private final Executor defragmentation;
+
+    public TenantThreads(NodeEnvironment environment, LongSupplier percent, TenantCounts counts) {
+        this.percent = percent;
+        node = environment.executors();
+        timer = environment.timer();
+        time = new TokenBucket(BURST_SECONDS, environment.nanoTime());
+        workers =
+                new Lane(
+                        node.workers(),
+                        () -> {
+                            counts.refused();
+                            throw EtcdError.TENANT_SHARE.exception();
+                        });
+        browsing =
+                new Lane(
+                        node.browsing(),
+                        () -> {
+                            counts.refused();
+                            throw new RejectedExecutionException(
+                                    "too many reads of the tenant wait");
+                        });
+        // A watch stream has one read at a time, and defragmentations share their runs.
+        replays = new Lane(node.replays(), () -> {});
+        defragmentation = new Lane(node.defragmentation(), () -> {});
+    }
+
+    /** Passes tasks to a pool, one after the other. */
+    private final class Lane implements Executor {
+        private final Executor pool;
+        private final Runnable whenFull;
+
+        /** The first one is running or about to. */
+        private final Deque<Runnable> tasks = new ArrayDeque<>(1);
+
+        Lane(Executor pool, Runnable whenFull) {
+            this.pool = pool;
+            this.whenFull = whenFull;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            synchronized (this) {
+                if (tasks.size() >= WAITING_MAX) {
+                    whenFull.run();
+                }
+                tasks.add(task);
+                if (tasks.size() > 1) {
+                    return;
+                }
+            }
+            start();
+        }
+
+        private void start() {
+            long millis = TimeUnit.NANOSECONDS.toMillis(time.waitNanos());
+            if (millis > 0) {
+                timer.after(millis, this::start);
+                return;
+            }
+            try {
+                pool.execute(this::run);
+            } catch (RejectedExecutionException | EtcdException full) {
+                timer.after(BUSY_MILLIS, this::start);
+            }
+        }
+
+        private void run() {
+            Runnable task;
+            synchronized (this) {
+                task = tasks.element();
+            }
+            long startNanos = timer.nanoTime();
+            try {
+                task.run();
+            } finally {
+                time.take(timer.nanoTime() - startNanos, percent.getAsLong() * NANOS_PER_PERCENT);
+                boolean more;
+                synchronized (this) {
+                    tasks.remove();
+                    more = !tasks.isEmpty();
+                }
+                if (more) {
+                    start();
+                }
+            }
+        }
+    }
+
+    @Override
+    public Executor workers() {
+        return workers;
+    }
+
+    @Override
+    public Executor browsing() {
+        return browsing;
+    }
+
+    @Override
+    public Executor replays() {
+        return replays;
+    }
+
+    @Override
+    public Executor defragmentation() {
+        return defragmentation;
+    }
+
+    @Override
+    public ScheduledExecutorService timer() {
+        return node.timer();
+    }
+
+    @Override
+    public ScheduledExecutorService watchdog() {
+        return node.watchdog();
+    }
+
+    @Override
+    public ScheduledExecutorService background() {
+        return node.background();
+    }
+
+    @Override
+    public ScheduledExecutorService compaction() {
+        return node.compaction();
+    }
+
+    @Override
+    public ScheduledExecutorService passwords() {
+        return node.passwords();
+    }
+
+    @Override
+    public Executor snapshots() {
+        return node.snapshots();
+    }
+
+    @Override
+    public Executor hashes() {
+        return node.hashes();
+    }
+
+    @Override
+    public Executor backups() {
+        return node.backups();
+    }
+
+    @Override
+    public void close() {
+        // The threads are the node's.
+    }
+}

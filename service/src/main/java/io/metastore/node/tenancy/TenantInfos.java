@@ -1,0 +1,72 @@
+package io.metastore.node.tenancy;
+
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantLoad;
+import io.metastore.api.tenant.TenantSettings;
+import io.metastore.command.TenantAuthority;
+import io.metastore.command.TenantRecord;
+import io.metastore.node.Tenant;
+import io.metastore.tls.PemFile;
+import java.security.cert.X509Certificate;
+import java.util.Locale;
+
+/** Describes tenants to the administrator. */
+final class TenantInfos {
+
+    private TenantInfos() {}
+
+    /**
+     * @param brief whether to leave out the certificates
+     */
+    static TenantInfo.Builder of(Tenant tenant, boolean brief) {
+        TenantRecord record = tenant.record();
+        TenantInfo.Builder info =
+                TenantInfo.newBuilder()
+                        .setName(record.getName())
+                        .setClusterId(tenant.clusterId())
+                        .setSizeBytes(tenant.guards().stateBytes())
+                        .setKeys(tenant.keyCount())
+                        .setRevision(tenant.revision())
+                        .setLeases(tenant.leaseCount())
+                        .setAuthEnabled(tenant.hasAuthentication())
+                        .setMode(
+                                tenant.callers()
+                                        .gate()
+                                        .standby()
+                                        .getMode()
+                                        .name()
+                                        .toLowerCase(Locale.ROOT))
+                        .addAllAlarms(
+                                tenant.guards().alarms().raised().stream()
+                                        .map(alarm -> alarm.getAlarm().name())
+                                        .distinct()
+                                        .toList());
+        TenantSettings.Builder settings =
+                info.getSettingsBuilder().setOpen(record.getOpen()).setLimits(record.getLimits());
+        settings.getHostsBuilder().addAllValues(record.getHostsList());
+        if (!brief) {
+            settings.getAuthoritiesBuilder();
+            for (TenantAuthority authority : record.getAuthoritiesList()) {
+                X509Certificate certificate = TenantTrust.certificate(authority);
+                settings.getAuthoritiesBuilder().addValues(PemFile.text(certificate));
+                info.addAuthorityNames(
+                        "%s, until %s"
+                                .formatted(
+                                        certificate.getSubjectX500Principal().getName(),
+                                        certificate.getNotAfter().toInstant()));
+            }
+        }
+        return info;
+    }
+
+    static TenantLoad sum(TenantLoad one, TenantLoad other) {
+        return TenantLoad.newBuilder()
+                .setWritesPerSecond(one.getWritesPerSecond() + other.getWritesPerSecond())
+                .setReadsPerSecond(one.getReadsPerSecond() + other.getReadsPerSecond())
+                .setDelaysPerSecond(one.getDelaysPerSecond() + other.getDelaysPerSecond())
+                .setRefusalsPerSecond(one.getRefusalsPerSecond() + other.getRefusalsPerSecond())
+                .setWatchers(one.getWatchers() + other.getWatchers())
+                .setConnections(one.getConnections() + other.getConnections())
+                .build();
+    }
+}

@@ -1,0 +1,421 @@
+package io.metastore.node.tenancy;
+
+import io.metastore.api.EtcdError;
+import io.metastore.api.EtcdException;
+import io.metastore.api.TenantLimit;
+import io.metastore.api.etcdserverpb.Member;
+import io.metastore.api.tenant.AddTenantRequest;
+import io.metastore.api.tenant.BeginTenantRestoreRequest;
+import io.metastore.api.tenant.FinishTenantRestoreRequest;
+import io.metastore.api.tenant.GetTenantRequest;
+import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.ListTenantsResponse;
+import io.metastore.api.tenant.RemoveTenantRequest;
+import io.metastore.api.tenant.SetTenantRequest;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantLimits;
+import io.metastore.api.tenant.TenantLoad;
+import io.metastore.api.tenant.TenantResponse;
+import io.metastore.auth.PermissionCheck;
+import io.metastore.command.Command;
+import io.metastore.command.TenantChange;
+import io.metastore.command.TenantChange.Action;
+import io.metastore.command.TenantOutcome;
+import io.metastore.command.TenantOutcome.Rejection;
+import io.metastore.command.TenantRecord;
+import io.metastore.node.Node;
+import io.metastore.node.Tenant;
+import io.metastore.node.Tenants;
+import io.metastore.node.access.Caller;
+import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.tenant.Register;
+import io.metastore.tenant.TenantRules;
+import io.metastore.tenant.TenantRules.Rejected;
+import io.metastore.text.ByteSize;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+
+/**
+ * Adds, shows, changes and removes tenants. Stages complete on the caller's executor, and may fail
+ * with {@link Rejected}. Any thread.
+ */
+public final class TenantService {
+    /** How long a change waits until the other members have applied it. */
+    static final long SPREAD_MILLIS_MAX = 2000;
+
+    private static final long SPREAD_PAUSE_MILLIS = 2;
+
+    private final Node node;
+    private final Node.Parts parts;
+    private final TenantTrust trust;
+    private final TenantInput input;
+
+    public TenantService(Node node, TenantTrust trust) {
+        this.node = node;
+        this.parts = node.parts();
+        this.trust = trust;
+        this.input = new TenantInput(trust);
+    }
+
+    public CompletionStage<TenantResponse> add(AddTenantRequest request, Caller caller) {
+        return caller.changing(
+                request,
+                PermissionCheck::root,
+                () -> {
+                    TenantChange.Builder change =
+                            input.change(
+                                            TenantInput.newName(request.getName()),
+                                            request.getSettings())
+                                    .setAction(Action.ADD)
+                                    .setQuotasBytesMax(quotasBytesMax(request.getOvercommit()))
+                                    .setTenantsMax(parts.settings().values().count("max-tenants"));
+                    TenantLimits given = change.getValues().getLimits();
+                    change.getValuesBuilder()
+                            .setIdSeed(newSeed())
+                            .setLimits(TenantLimit.defaults().toBuilder().mergeFrom(given));
+                    return hash(request.getRootPassword(), caller)
+                            .thenComposeAsync(
+                                    hash -> propose(change.setRootPassword(hash), caller),
+                                    caller.executor());
+                });
+    }
+
+    private CompletionStage<String> hash(String password, Caller caller) {
+        try {
+            return password.isEmpty()
+                    ? CompletableFuture.completedFuture("")
+                    : node.tenant().authentication().hash(password, caller.origin());
+        } catch (EtcdException e) {
+            throw e.error() == EtcdError.PASSWORD_TOO_LONG
+                    ? TenantInput.invalid("rootPassword", "has more than 72 bytes")
+                    : e;
+        }
+    }
+
+    public CompletionStage<TenantResponse> set(SetTenantRequest request, Caller caller) {
+        return caller.changing(
+                request,
+                PermissionCheck::root,
+                () -> {
+                    TenantChange.Builder change =
+                            input.change(
+                                    TenantInput.name(request.getName()), request.getSettings());
+                    Tenant tenant = node.tenants().present().named(request.getName());
+                    long quota = change.getValues().getLimits().getQuotaBytes();
+                    // A lost digit must not stop its writes.
+                    if (tenant != null
+                            && quota > 0
+                            && quota < tenant.limits().getQuotaBytes()
+                            && quota <= tenant.guards().stateBytes()) {
+                        throw new Rejected(
+                                Rejection.CONFLICT,
+                                "quota: the tenant already takes %s, so %s would stop its writes; compact it first"
+                                        .formatted(
+                                                ByteSize.text(tenant.guards().stateBytes()),
+                                                ByteSize.text(quota)));
+                    }
+                    return propose(
+                            change.setAction(Action.SET)
+                                    .setQuotasBytesMax(quotasBytesMax(request.getOvercommit())),
+                            caller);
+                });
+    }
+
+    public CompletionStage<TenantResponse> remove(RemoveTenantRequest request, Caller caller) {
+        return caller.changing(
+                request,
+                PermissionCheck::root,
+                () ->
+                        found(request.getName(), caller)
+                                .thenCompose(
+                                        tenant -> {
+                                            TenantInfo last = TenantInfos.of(tenant, false).build();
+                                            return propose(
+                                                            change(
+                                                                    Action.REMOVE,
+                                                                    request.getName(),
+                                                                    seedOf(request.getClusterId())),
+                                                            caller)
+                                                    .thenApply(
+                                                            response ->
+                                                                    response.toBuilder()
+                                                                            .setTenant(last)
+                                                                            .build());
+                                        }));
+    }
+
+    public CompletionStage<TenantResponse> beginRestore(
+            BeginTenantRestoreRequest request, Caller caller) {
+        return caller.changing(
+                request,
+                PermissionCheck::root,
+                () -> propose(change(Action.BEGIN_RESTORE, request.getName(), newSeed()), caller));
+    }
+
+    public CompletionStage<TenantResponse> finishRestore(
+            FinishTenantRestoreRequest request, Caller caller) {
+        return caller.changing(
+                request,
+                PermissionCheck::root,
+                () ->
+                        propose(
+                                change(
+                                        Action.FINISH_RESTORE,
+                                        request.getName(),
+                                        seedOf(request.getClusterId())),
+                                caller));
+    }
+
+    private static TenantChange.Builder change(Action action, String name, long seed) {
+        return TenantChange.newBuilder()
+                .setAction(action)
+                .setValues(
+                        TenantRecord.newBuilder().setName(TenantInput.name(name)).setIdSeed(seed));
+    }
+
+    /** Never 0, which would give it the ID of the cluster. */
+    private long newSeed() {
+        return parts.environment().randomLongs().getAsLong() | 1;
+    }
+
+    private long seedOf(long clusterId) {
+        return clusterId == 0 ? 0 : clusterId ^ node.identity().clusterId();
+    }
+
+    private long quotasBytesMax(boolean overcommit) {
+        return overcommit ? 0 : Math.max(0, node.tenant().guards().quotaBytes());
+    }
+
+    private CompletionStage<TenantResponse> propose(TenantChange.Builder change, Caller caller) {
+        return node.proposals()
+                .submit(
+                        caller.authored(Command.newBuilder().setTenantChange(change)),
+                        caller.executor(),
+                        caller.trace())
+                .thenCompose(
+                        response -> {
+                            var outcome = (TenantOutcome) response;
+                            if (!outcome.hasTenant()) {
+                                throw new Rejected(outcome.getRejection(), outcome.getReason());
+                            }
+                            TenantResponse.Builder result = TenantResponse.newBuilder();
+                            Tenant tenant =
+                                    node.tenants()
+                                            .present()
+                                            .numbered(outcome.getTenant().getNumber());
+                            if (tenant != null) {
+                                result.setTenant(TenantInfos.of(tenant, false));
+                                if (change.getAction() == Action.ADD
+                                        || change.getSetsHosts()
+                                        || change.getSetsAuthorities()) {
+                                    result.addAllWarnings(
+                                            warnings(
+                                                    tenant.record(),
+                                                    change.getAction() == Action.ADD));
+                                }
+                            }
+                            return spread().thenApplyAsync(
+                                            late -> {
+                                                late.forEach(
+                                                        name ->
+                                                                result.addWarnings(
+                                                                        "the member %s has not confirmed the change yet"
+                                                                                .formatted(name)));
+                                                return result.build();
+                                            },
+                                            caller.executor());
+                        });
+    }
+
+    private List<String> warnings(TenantRecord tenant, boolean added) {
+        List<String> warnings = new ArrayList<>();
+        if (added && !node.tenant().hasAuthentication()) {
+            warnings.add(
+                    "authentication is off in the tenant \"default\", so each of its clients is an administrator and can enter every tenant; see docs/tenants.md");
+        }
+        if (tenant.getHostsCount() + tenant.getAuthoritiesCount() == 0) {
+            warnings.add(
+                    "the tenant has neither a host name nor an authority, so only the administrator reaches it");
+        }
+        tenant.getHostsList().stream()
+                .filter(trust::lacksName)
+                .forEach(
+                        host ->
+                                warnings.add(
+                                        "the certificate of this member is not for %s, so clients will reject it"
+                                                .formatted(host)));
+        Register register = node.tenants().present().register();
+        tenant.getAuthoritiesList().stream()
+                .flatMap(authority -> register.withAuthority(authority.getKeyDigest()).stream())
+                .filter(other -> other.getNumber() != tenant.getNumber())
+                .findFirst()
+                .ifPresent(
+                        other ->
+                                warnings.add(
+                                        "the tenant %s has the same authority, so the same clients reach both; those with a host name are reached only by it"
+                                                .formatted(other.getName())));
+        return warnings;
+    }
+
+    /**
+     * Until a member knows a new host name, it takes its clients for those of "default". Returns
+     * the members that are late.
+     */
+    private CompletionStage<List<String>> spread() {
+        long index = parts.appliedIndex().getAsLong();
+        long endNanos =
+                parts.environment().nanoTime().getAsLong()
+                        + TimeUnit.MILLISECONDS.toNanos(SPREAD_MILLIS_MAX);
+        return askOthers(id -> reached(id, index, endNanos), applied -> {});
+    }
+
+    private CompletionStage<Boolean> reached(long memberId, long index, long endNanos) {
+        TaskScheduler timer = parts.environment().timer();
+        return parts.peers()
+                .progress(memberId)
+                .thenCompose(
+                        progress -> {
+                            if (progress.getAppliedIndex() >= index) {
+                                return CompletableFuture.completedFuture(true);
+                            }
+                            if (timer.nanoTime() - endNanos > 0) {
+                                throw EtcdError.TIMEOUT.exception();
+                            }
+                            var pause = new CompletableFuture<Void>();
+                            timer.after(SPREAD_PAUSE_MILLIS, () -> pause.complete(null));
+                            return pause.thenCompose(over -> reached(memberId, index, endNanos));
+                        });
+    }
+
+    /**
+     * Completes on any thread, with the names of the members that have not responded.
+     *
+     * @param receiver gets one response at a time
+     */
+    private <T> CompletionStage<List<String>> askOthers(
+            LongFunction<CompletionStage<T>> question, Consumer<T> receiver) {
+        CompletionStage<List<String>> missing =
+                CompletableFuture.completedFuture(new ArrayList<>());
+        for (Member member : node.cluster().others()) {
+            CompletionStage<Optional<T>> response =
+                    node.membership().peerHealth().isActive(member.getID())
+                            ? question.apply(member.getID())
+                                    .handle((told, failure) -> Optional.ofNullable(told))
+                            : CompletableFuture.completedFuture(Optional.empty());
+            missing =
+                    missing.thenCombine(
+                            response,
+                            (names, told) -> {
+                                told.ifPresent(receiver);
+                                // A member without a name has never started.
+                                if (told.isEmpty() && !member.getName().isEmpty()) {
+                                    names.add(member.getName());
+                                }
+                                return names;
+                            });
+        }
+        return missing;
+    }
+
+    public CompletionStage<TenantResponse> get(GetTenantRequest request, Caller caller) {
+        return caller.observing(
+                request,
+                () ->
+                        found(request.getName(), caller)
+                                .thenCompose(tenant -> withLoads(List.of(tenant), caller))
+                                .thenApply(
+                                        list ->
+                                                TenantResponse.newBuilder()
+                                                        .setTenant(list.getTenants(0))
+                                                        .addAllWarnings(
+                                                                list.getMissingList().stream()
+                                                                        .map(
+                                                                                "the load lacks that of the member %s"
+                                                                                        ::formatted)
+                                                                        .toList())
+                                                        .build()));
+    }
+
+    private CompletionStage<Tenant> found(String name, Caller caller) {
+        String checked = TenantInput.name(name);
+        return parts.reads()
+                .latest(caller.executor())
+                .thenApply(
+                        point -> {
+                            Tenants.Present present = node.tenants().present();
+                            return Objects.requireNonNull(
+                                    present.numbered(
+                                            TenantRules.existing(present.register(), checked)
+                                                    .getNumber()));
+                        });
+    }
+
+    /** Without a leader, as far as this member knows. */
+    public CompletionStage<ListTenantsResponse> list(ListTenantsRequest request, Caller caller) {
+        return caller.observing(
+                request,
+                () ->
+                        parts.reads()
+                                .latest(caller.executor())
+                                .thenCompose(
+                                        point -> {
+                                            List<Tenant> all =
+                                                    node.tenants().all().stream()
+                                                            .sorted(
+                                                                    Comparator.comparing(
+                                                                            Tenant::name))
+                                                            .toList();
+                                            if (!request.getBrief() && !all.isEmpty()) {
+                                                return withLoads(all, caller);
+                                            }
+                                            ListTenantsResponse.Builder response =
+                                                    ListTenantsResponse.newBuilder();
+                                            all.forEach(
+                                                    tenant ->
+                                                            response.addTenants(
+                                                                    TenantInfos.of(tenant, true)));
+                                            return CompletableFuture.completedFuture(
+                                                    response.build());
+                                        }));
+    }
+
+    private CompletionStage<ListTenantsResponse> withLoads(List<Tenant> tenants, Caller caller) {
+        Map<Integer, TenantLoad> loads = new HashMap<>(node.tenants().loads().getLoadsMap());
+        return askOthers(
+                        parts.peers()::tenantLoads,
+                        told ->
+                                told.getLoadsMap()
+                                        .forEach(
+                                                (number, load) ->
+                                                        loads.merge(
+                                                                number, load, TenantInfos::sum)))
+                // A thousand certificates take too long for an event loop.
+                .thenApplyAsync(
+                        missing -> {
+                            ListTenantsResponse.Builder response =
+                                    ListTenantsResponse.newBuilder().addAllMissing(missing);
+                            tenants.forEach(
+                                    tenant ->
+                                            response.addTenants(
+                                                    TenantInfos.of(tenant, false)
+                                                            .setLoad(
+                                                                    loads.getOrDefault(
+                                                                            tenant.number(),
+                                                                            TenantLoad
+                                                                                    .getDefaultInstance()))));
+                            return response.build();
+                        },
+                        parts.environment().executors().workers())
+                .whenCompleteAsync((response, failure) -> {}, caller.executor());
+    }
+}

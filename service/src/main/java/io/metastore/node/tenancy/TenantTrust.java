@@ -1,0 +1,195 @@
+package io.metastore.node.tenancy;
+
+import com.google.protobuf.ByteString;
+import io.metastore.command.TenantAuthority;
+import io.metastore.command.TenantRecord;
+import io.metastore.jdk.Digests;
+import io.metastore.node.Node;
+import io.metastore.tenant.Register;
+import io.metastore.tenant.TenantChoice;
+import io.metastore.tls.AuthorityIndex;
+import io.metastore.tls.CertificateNames;
+import io.metastore.tls.member.Certificates;
+import io.metastore.tls.member.TenantClients;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/** The authorities and host names of the tenants beside those of this member. Any thread. */
+public final class TenantTrust {
+    /** What follows from one register. */
+    private record Known(
+            Register register,
+            Map<ByteString, X509Certificate> certificates,
+            TenantClients clients) {}
+
+    private final Node node;
+    private final Optional<Certificates> clients;
+    private final Optional<Certificates> peers;
+    private final Set<String> listedNames;
+    private @Nullable Known known;
+
+    /**
+     * @param clients the certificates of this member for clients; empty without TLS
+     * @param listedNames further host names of the cluster itself
+     */
+    public TenantTrust(
+            Node node,
+            Optional<Certificates> clients,
+            Optional<Certificates> peers,
+            Collection<String> listedNames) {
+        this.node = node;
+        this.clients = clients;
+        this.peers = peers;
+        this.listedNames =
+                listedNames.stream()
+                        .map(name -> name.toLowerCase(Locale.ROOT))
+                        .collect(Collectors.toSet());
+    }
+
+    /** Whom the handshakes must admit now. */
+    public synchronized TenantClients clients() {
+        Register register = node.tenants().present().register();
+        Known before = known;
+        if (before != null && before.register().equals(register)) {
+            return before.clients();
+        }
+        Map<ByteString, X509Certificate> certificates = new HashMap<>();
+        boolean withoutCertificates = false;
+        for (TenantRecord tenant : register.all()) {
+            withoutCertificates |= tenant.getAuthoritiesCount() == 0 && tenant.getHostsCount() > 0;
+            for (TenantAuthority authority : tenant.getAuthoritiesList()) {
+                X509Certificate parsed =
+                        before == null
+                                ? null
+                                : before.certificates().get(authority.getCertificate());
+                certificates.put(
+                        authority.getCertificate(),
+                        parsed == null ? certificate(authority) : parsed);
+            }
+        }
+        known =
+                new Known(
+                        register,
+                        certificates,
+                        new TenantClients(
+                                new AuthorityIndex(certificates.values()), withoutCertificates));
+        return known.clients();
+    }
+
+    /**
+     * Verifies the certificate of a connection again. A resumed session has passed no trust
+     * manager, and the tenant for which a handshake was accepted may be gone.
+     *
+     * @param session null without TLS
+     */
+    public TenantChoice of(@Nullable SSLSession session) {
+        if (session == null || clients.isEmpty()) {
+            return new TenantChoice(Set.of(), true);
+        }
+        List<X509Certificate> chain;
+        try {
+            chain =
+                    Stream.of(session.getPeerCertificates())
+                            .map(X509Certificate.class::cast)
+                            .toList();
+        } catch (SSLPeerUnverifiedException withoutCertificate) {
+            return new TenantChoice(Set.of(), !clients.get().needsCertificates());
+        }
+        Set<ByteString> keys =
+                clients().authorities().issuersOf(chain).stream()
+                        .map(TenantTrust::keyDigest)
+                        .collect(Collectors.toSet());
+        return new TenantChoice(keys, keys.isEmpty() && clients.get().trust().isOwnClient(chain));
+    }
+
+    /**
+     * Whether a client that asks for this name, in small letters, means the cluster and no tenant.
+     */
+    public boolean isOfMembers(String name) {
+        return name.isEmpty()
+                || name.indexOf(':') >= 0
+                || name.matches("[0-9.]+")
+                || listedNames.contains(name)
+                || isAdvertised(name)
+                || clients.stream()
+                        .flatMap(own -> CertificateNames.hosts(own.own()).stream())
+                        .anyMatch(name::equalsIgnoreCase);
+    }
+
+    boolean isAdvertised(String name) {
+        return name.equals("localhost")
+                || node.cluster().members().stream()
+                        .flatMap(member -> member.getClientURLsList().stream())
+                        .anyMatch(
+                                url ->
+                                        url.toLowerCase(Locale.ROOT)
+                                                .matches(
+                                                        "[a-z]+://"
+                                                                + Pattern.quote(name)
+                                                                + "(:.*)?"));
+    }
+
+    /** Whether a client that verifies this member would reject it under this name. */
+    boolean lacksName(String host) {
+        return clients.isPresent() && !CertificateNames.isFor(clients.get().own(), host);
+    }
+
+    /** Why a certificate cannot be the authority of a tenant; empty if it can. */
+    String obstacle(X509Certificate authority) {
+        if (!AuthorityIndex.isAuthority(authority)) {
+            return "is not the certificate of an authority; give the one that issues the clients' certificates";
+        }
+        if (authority.getNotAfter().toInstant().isBefore(node.tenant().times().now().instant())) {
+            return "has expired";
+        }
+        if (clients.isEmpty() || !clients.get().needsCertificates()) {
+            return "cannot be used, because this member asks clients for no certificate; start the members with --cert-file, --key-file and --trusted-ca-file";
+        }
+        boolean related =
+                Stream.concat(clients.stream(), peers.stream())
+                        .anyMatch(own -> own.trust().isRelatedTo(authority));
+        return related
+                ? "is an authority of the cluster itself, or in a chain with one, so its clients could reach the members or \"default\"; give the tenant its own"
+                : "";
+    }
+
+    static TenantAuthority authority(X509Certificate certificate) {
+        try {
+            return TenantAuthority.newBuilder()
+                    .setCertificate(ByteString.copyFrom(certificate.getEncoded()))
+                    .setKeyDigest(keyDigest(certificate))
+                    .build();
+        } catch (CertificateException e) {
+            throw new IllegalStateException("a certificate that was read cannot be written", e);
+        }
+    }
+
+    static X509Certificate certificate(TenantAuthority authority) {
+        try {
+            return (X509Certificate)
+                    CertificateFactory.getInstance("X.509")
+                            .generateCertificate(authority.getCertificate().newInput());
+        } catch (CertificateException e) {
+            throw new IllegalStateException("the authority of a tenant is damaged", e);
+        }
+    }
+
+    private static ByteString keyDigest(X509Certificate certificate) {
+        return ByteString.copyFrom(
+                Digests.sha256().digest(certificate.getPublicKey().getEncoded()));
+    }
+}

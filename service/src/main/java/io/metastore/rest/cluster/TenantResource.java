@@ -1,0 +1,175 @@
+package io.metastore.rest.cluster;
+
+import static io.metastore.rest.resource.Resources.uni;
+import static org.eclipse.microprofile.openapi.annotations.enums.ParameterIn.QUERY;
+
+import io.metastore.api.tenant.AddTenantRequest;
+import io.metastore.api.tenant.GetTenantRequest;
+import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.RemoveTenantRequest;
+import io.metastore.api.tenant.SetTenantRequest;
+import io.metastore.api.tenant.TenantResponse;
+import io.metastore.api.tenant.TenantSettings;
+import io.metastore.node.tenancy.TenantService;
+import io.metastore.rest.exchange.Call;
+import io.metastore.rest.problem.ProblemCode;
+import io.metastore.result.TenantJson;
+import io.metastore.result.TenantJson.TenantList;
+import io.metastore.result.TenantJson.TenantResult;
+import io.metastore.text.ByteSize;
+import io.smallrye.mutiny.Uni;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.Context;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
+import org.jboss.resteasy.reactive.ResponseStatus;
+import org.jspecify.annotations.Nullable;
+
+/** The tenants of the cluster. Event loop. */
+@Path("/tenants")
+public final class TenantResource {
+    private static final String ROOT = "Only for the role root of the tenant default.";
+
+    @Schema(
+            requiredProperties = "name",
+            examples =
+                    "{\"name\": \"acme\", \"hosts\": [\"acme.store.example.com\"], \"rootPassword\": \"secret\", \"limits\": {\"quotaBytes\": 1000000}}")
+    public record NewTenant(
+            String name,
+            List<String> hosts,
+            @Schema(description = "Certificates in PEM format.") List<String> authorities,
+            @Schema(
+                            description =
+                                    "Whether it serves clients without a certificate while its authentication is off.")
+                    boolean open,
+            @Schema(
+                            description =
+                                    "With it, the tenant begins with the user root and with authentication.")
+                    @Nullable String rootPassword,
+            TenantJson.@Nullable Limits limits,
+            @Schema(description = "Whether all quotas may add up to more than that of the cluster.")
+                    boolean overcommit) {}
+
+    @Schema(
+            description = "What is missing stays as it is.",
+            examples = "{\"limits\": {\"writesPerSecond\": 500}}")
+    public record TenantChange(
+            @Nullable List<String> hosts,
+            @Nullable List<String> authorities,
+            @Nullable Boolean open,
+            TenantJson.@Nullable Limits limits,
+            boolean overcommit) {
+        private TenantSettings settings() {
+            TenantSettings.Builder settings = TenantSettings.newBuilder();
+            if (hosts != null) {
+                settings.getHostsBuilder().addAllValues(hosts);
+            }
+            if (authorities != null) {
+                settings.getAuthoritiesBuilder().addAllValues(authorities);
+            }
+            if (open != null) {
+                settings.setOpen(open);
+            }
+            return (limits == null ? settings : settings.setLimits(limits.message())).build();
+        }
+    }
+
+    private final TenantService tenants;
+
+    public TenantResource(TenantService tenants) {
+        this.tenants = tenants;
+    }
+
+    @GET
+    @Operation(
+            summary = "All tenants besides default, with their sizes, limits and loads.",
+            description = "Only for the roles root and metastore-observer of the tenant default.")
+    public Uni<TenantList> listTenants(@Context Call call) {
+        return uni(tenants.list(ListTenantsRequest.getDefaultInstance(), call.caller()))
+                .map(TenantList::of);
+    }
+
+    @POST
+    @ResponseStatus(201)
+    @Operation(summary = "Adds an empty tenant.", description = ROOT)
+    public Uni<TenantResult> addTenant(NewTenant body, @Context Call call) {
+        var request =
+                AddTenantRequest.newBuilder()
+                        .setName(body.name())
+                        .setSettings(
+                                new TenantChange(
+                                                body.hosts(),
+                                                body.authorities(),
+                                                body.open(),
+                                                body.limits(),
+                                                false)
+                                        .settings())
+                        .setRootPassword(Objects.requireNonNullElse(body.rootPassword(), ""))
+                        .setOvercommit(body.overcommit());
+        return result(tenants.add(request.build(), call.caller()));
+    }
+
+    @GET
+    @Path("/{name}")
+    @Operation(summary = "One tenant.")
+    public Uni<TenantResult> getTenant(@PathParam("name") String name, @Context Call call) {
+        return result(
+                tenants.get(GetTenantRequest.newBuilder().setName(name).build(), call.caller()));
+    }
+
+    @PUT
+    @Path("/{name}")
+    @Operation(
+            summary = "Changes the host names, authorities or limits of a tenant.",
+            description = ROOT)
+    public Uni<TenantResult> setTenant(
+            @PathParam("name") String name, TenantChange body, @Context Call call) {
+        var request =
+                SetTenantRequest.newBuilder()
+                        .setName(name)
+                        .setSettings(body.settings())
+                        .setOvercommit(body.overcommit());
+        return result(tenants.set(request.build(), call.caller()));
+    }
+
+    @DELETE
+    @Path("/{name}")
+    @Operation(
+            summary = "Deletes a tenant with all its data, and responds with what it was.",
+            description = ROOT)
+    @Parameter(
+            name = "confirm",
+            in = QUERY,
+            description = "The name once more. Without it, the problem tells the size.",
+            example = "acme")
+    public Uni<TenantResult> removeTenant(@PathParam("name") String name, @Context Call call) {
+        if (name.equals(call.parameters().text("confirm"))) {
+            return result(
+                    tenants.remove(
+                            RemoveTenantRequest.newBuilder().setName(name).build(), call.caller()));
+        }
+        return getTenant(name, call)
+                .invoke(
+                        found -> {
+                            throw ProblemCode.FAILED_PRECONDITION.exception(
+                                    "this would delete %d keys and %s for good; send it again with confirm=%s"
+                                            .formatted(
+                                                    found.tenant().keys(),
+                                                    ByteSize.text(found.tenant().sizeBytes()),
+                                                    name));
+                        });
+    }
+
+    private static Uni<TenantResult> result(CompletionStage<TenantResponse> response) {
+        return uni(response).map(TenantResult::of);
+    }
+}

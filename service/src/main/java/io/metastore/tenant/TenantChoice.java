@@ -1,0 +1,73 @@
+package io.metastore.tenant;
+
+import com.google.protobuf.ByteString;
+import io.metastore.command.TenantRecord;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Finds the tenant of a client by the host names that it has asked for, and by its certificate.
+ *
+ * <p>With the certificate of a tenant, a client gets the same refusal for the host name of a tenant
+ * with other authorities as for a name that nobody has.
+ *
+ * @param authorities the keys of the tenants' authorities that have issued its certificate
+ * @param ofCluster whether the settings of the member admit it, which they never do with such a
+ *     certificate
+ */
+public record TenantChoice(Set<ByteString> authorities, boolean ofCluster) {
+    /** In place of the number of a tenant. */
+    public static final int NONE = -1;
+
+    /**
+     * Returns the number of the tenant, 0 for "default", or {@link #NONE}.
+     *
+     * @param names from the handshake of TLS and from the request, in small letters
+     * @param isOfMembers whether a name is one of the cluster itself
+     */
+    public int among(Register register, List<String> names, Predicate<String> isOfMembers) {
+        Set<Integer> named = new HashSet<>();
+        for (String name : names) {
+            if (register.isTenantHost(name) || !isOfMembers.test(name)) {
+                named.add(byHost(register, name));
+            }
+        }
+        if (named.isEmpty()) {
+            return byCertificate(register);
+        }
+        return named.size() == 1 ? named.iterator().next() : NONE;
+    }
+
+    private int byHost(Register register, String name) {
+        TenantRecord tenant = register.atHost(name);
+        if (tenant == null) {
+            return ofCluster && !register.isTenantHost(name) ? 0 : NONE;
+        }
+        boolean admitted =
+                tenant.getAuthoritiesCount() == 0
+                        || tenant.getAuthoritiesList().stream()
+                                .anyMatch(own -> authorities.contains(own.getKeyDigest()));
+        return admitted ? tenant.getNumber() : NONE;
+    }
+
+    /**
+     * Of several tenants with the same authority, those with host names are only reached by them.
+     */
+    private int byCertificate(Register register) {
+        if (ofCluster) {
+            return 0;
+        }
+        List<TenantRecord> all =
+                authorities.stream()
+                        .flatMap(key -> register.withAuthority(key).stream())
+                        .distinct()
+                        .toList();
+        List<TenantRecord> left =
+                all.size() == 1
+                        ? all
+                        : all.stream().filter(tenant -> tenant.getHostsCount() == 0).toList();
+        return left.size() == 1 ? left.get(0).getNumber() : NONE;
+    }
+}

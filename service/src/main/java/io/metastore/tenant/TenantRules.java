@@ -1,0 +1,164 @@
+package io.metastore.tenant;
+
+import io.metastore.api.TenantNames;
+import io.metastore.command.TenantAuthority;
+import io.metastore.command.TenantChange;
+import io.metastore.command.TenantOutcome.Rejection;
+import io.metastore.command.TenantRecord;
+import io.metastore.text.ByteSize;
+
+/** What a change may make of a tenant's record. The rules depend on nothing but the register. */
+public final class TenantRules {
+    /** The change has no effect, for a reason that names its field. */
+    public static final class Rejected extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final Rejection kind;
+
+        public Rejected(Rejection kind, String reason) {
+            super(reason, null, false, false);
+            this.kind = kind;
+        }
+
+        public Rejection kind() {
+            return kind;
+        }
+    }
+
+    private TenantRules() {}
+
+    public static TenantRecord existing(Register register, String name) {
+        TenantRecord tenant = register.named(name);
+        if (tenant == null) {
+            throw new Rejected(
+                    Rejection.NOT_FOUND,
+                    "there is no tenant \"%s\"; see metastore tenant list".formatted(name));
+        }
+        return tenant;
+    }
+
+    /** The tenant with this name, if it is still the one that the change means. */
+    public static TenantRecord expected(Register register, String name, long seed) {
+        TenantRecord tenant = existing(register, name);
+        if (seed != 0 && seed != tenant.getIdSeed()) {
+            throw new Rejected(
+                    Rejection.CONFLICT,
+                    "another command has replaced %s meanwhile".formatted(name));
+        }
+        return tenant;
+    }
+
+    public static boolean isCopy(TenantRecord tenant) {
+        return tenant.getName().endsWith(TenantNames.RESTORE);
+    }
+
+    /** The tenant with this name, unless it is the copy of a restore. */
+    public static TenantRecord whole(Register register, String name) {
+        TenantRecord tenant = existing(register, name);
+        if (isCopy(tenant)) {
+            throw new Rejected(
+                    Rejection.CONFLICT, name + " belongs to a restore, and can only be removed");
+        }
+        return tenant;
+    }
+
+    public static TenantRecord added(Register register, TenantChange change) {
+        String name = change.getValues().getName();
+        if (register.named(name) != null) {
+            throw new Rejected(
+                    Rejection.EXISTS, "name: the tenant %s exists already".formatted(name));
+        }
+        if (register.all().size() >= change.getTenantsMax()) {
+            throw new Rejected(
+                    Rejection.CONFLICT,
+                    "the cluster has %d tenants, which is its max-tenants"
+                            .formatted(register.all().size()));
+        }
+        TenantRecord tenant =
+                change.getValues().toBuilder()
+                        .setNumber(register.history().getLastNumber() + 1)
+                        .build();
+        check(register, tenant, !change.getRootPassword().isEmpty());
+        checkQuota(register, tenant, change.getQuotasBytesMax());
+        return tenant;
+    }
+
+    /**
+     * @param signsIn whether the tenant's authentication is on
+     */
+    public static TenantRecord changed(
+            Register register, TenantRecord before, TenantChange change, boolean signsIn) {
+        TenantRecord values = change.getValues();
+        TenantRecord.Builder next = before.toBuilder().mergeLimits(values.getLimits());
+        if (change.getSetsHosts()) {
+            next.clearHosts().addAllHosts(values.getHostsList());
+        }
+        if (change.getSetsAuthorities()) {
+            next.clearAuthorities().addAllAuthorities(values.getAuthoritiesList());
+        }
+        if (values.hasOpen()) {
+            next.setOpen(values.getOpen());
+        }
+        TenantRecord tenant = next.build();
+        // A tenant that an import has locked can still get other limits.
+        check(register, tenant, signsIn || isLocked(before, false));
+        if (quota(tenant) > quota(before)) {
+            checkQuota(register, tenant, change.getQuotasBytesMax());
+        }
+        return tenant;
+    }
+
+    /** Whether nothing would tell the clients of a tenant from strangers. */
+    public static boolean isLocked(TenantRecord tenant, boolean signsIn) {
+        return tenant.getAuthoritiesCount() == 0 && !tenant.getOpen() && !signsIn;
+    }
+
+    private static void check(Register register, TenantRecord tenant, boolean signsIn) {
+        if (tenant.getHostsCount() > 0 && isLocked(tenant, signsIn)) {
+            throw new Rejected(
+                    Rejection.INVALID,
+                    "hosts: anybody can use a host name, so the tenant needs an authority or a root password, or must be open");
+        }
+        for (String host : tenant.getHostsList()) {
+            TenantRecord other = register.atHost(host);
+            if (other != null && other.getNumber() != tenant.getNumber()) {
+                throw new Rejected(
+                        Rejection.EXISTS,
+                        "hosts: %s belongs to the tenant %s".formatted(host, other.getName()));
+            }
+        }
+        for (TenantAuthority authority : tenant.getAuthoritiesList()) {
+            for (TenantRecord other : register.withAuthority(authority.getKeyDigest())) {
+                if (other.getNumber() != tenant.getNumber()
+                        && other.getHostsCount() + tenant.getHostsCount() == 0) {
+                    throw new Rejected(
+                            Rejection.EXISTS,
+                            "authorities: the tenant %s has the same one; give one of the two a host name"
+                                    .formatted(other.getName()));
+                }
+            }
+        }
+    }
+
+    private static void checkQuota(Register register, TenantRecord tenant, long bytesMax) {
+        long others =
+                register.all().stream()
+                        .filter(other -> other.getNumber() != tenant.getNumber() && !isCopy(other))
+                        .mapToLong(TenantRules::quota)
+                        .sum();
+        if (bytesMax > 0 && others + quota(tenant) > bytesMax) {
+            throw new Rejected(
+                    Rejection.CONFLICT,
+                    ("quota: the other tenants have %s and this one would have %s, but the cluster has only %s. Choose less,"
+                                    + " raise quota-backend-bytes, or overcommit; a full cluster stops the writes of all tenants")
+                            .formatted(
+                                    ByteSize.text(others),
+                                    ByteSize.text(quota(tenant)),
+                                    ByteSize.text(bytesMax)));
+        }
+    }
+
+    private static long quota(TenantRecord tenant) {
+        return tenant.getLimits().getQuotaBytes();
+    }
+}
