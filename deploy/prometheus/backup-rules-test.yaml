@@ -89,3 +89,17 @@ tests:
               summary: No agent of this backup responds.
               runbook_url: backup.md#watch-it
       - {eval_time: 26h20m, alertname: MetaStoreBackupAgentGone}
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_backup_tenants_behind{job="prod", instance="a"}', values: 0+0x9 1+0x10}
+      - {series: 'metastore_backup_tenants_behind{job="pair", instance="a"}', values: 1+0x20}
+      - {series: 'metastore_backup_tenants_behind{job="pair", instance="b"}', values: 0+0x20}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: MetaStoreBackupOfTenantBehind}
+      - eval_time: 16m
+        alertname: MetaStoreBackupOfTenantBehind
+        exp_alerts:
+          - exp_labels: {job: prod, severity: critical}
+            exp_annotations:
+              summary: The latest changes of a tenant cannot be restored. The agent's /readyz names it.
+              runbook_url: backup.md#watch-it

@@ -48,3 +48,11 @@ groups:
         annotations:
           summary: The agent has missed revisions. metastore backup list shows which.
           runbook_url: "{{ $externalLabels.metastore_docs }}backup.md#watch-it"
+      - alert: MetaStoreBackupOfTenantBehind
+        expr: min by (namespace, job) (metastore_backup_tenants_behind) > 0
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: The latest changes of a tenant cannot be restored. The agent's /readyz names it.
+          runbook_url: "{{ $externalLabels.metastore_docs }}backup.md#watch-it"

@@ -168,3 +168,44 @@ tests:
             exp_annotations:
               summary: An upgrade has been unfinished for three days. Upgrade all members, then run metastore upgrade finish.
               runbook_url: upgrade.md#finish
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_tenant_size_bytes{job="prod", instance="m1", tenant="acme"}', values: 70+0x10 85+0x30}
+      - {series: 'metastore_tenant_quota_bytes{job="prod", instance="m1", tenant="acme"}', values: 100+0x40}
+      - {series: 'metastore_tenant_size_bytes{job="prod", instance="m1", tenant="shop"}', values: 85+0x40}
+      - {series: 'metastore_tenant_quota_bytes{job="prod", instance="m1", tenant="shop"}', values: 200+0x40}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreTenantQuotaAlmostFull}
+      - eval_time: 25m
+        alertname: MetaStoreTenantQuotaAlmostFull
+        exp_alerts:
+          - exp_labels: {job: prod, tenant: acme, severity: warning}
+            exp_annotations:
+              summary: The tenant acme takes more than 80 % of its quota. Its writes stop at 100 %.
+              runbook_url: tenants.md#a-tenant-is-full
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_tenant_alarms{job="prod", instance="m1", tenant="acme"}', values: 0+0x10 1+0x10}
+      - {series: 'metastore_tenant_alarms{job="prod", instance="m1", tenant="shop"}', values: 0+0x20}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreTenantAlarm}
+      - eval_time: 12m
+        alertname: MetaStoreTenantAlarm
+        exp_alerts:
+          - exp_labels: {job: prod, tenant: acme, severity: critical}
+            exp_annotations:
+              summary: An alarm blocks the writes of the tenant acme. metastore tenant show names it.
+              runbook_url: tenants.md#a-tenant-is-full
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_tenant_refusals_total{job="prod", instance="m1", tenant="acme"}', values: 5+0x20 6+1x30}
+      - {series: 'metastore_tenant_refusals_total{job="prod", instance="m1", tenant="shop"}', values: 5+0x50}
+    alert_rule_test:
+      - {eval_time: 20m, alertname: MetaStoreTenantRefused}
+      - eval_time: 40m
+        alertname: MetaStoreTenantRefused
+        exp_alerts:
+          - exp_labels: {job: prod, tenant: acme, severity: warning}
+            exp_annotations:
+              summary: The limits of the tenant acme keep refusing its clients.
+              runbook_url: tenants.md#limits

@@ -112,3 +112,26 @@ groups:
         annotations:
           summary: An upgrade has been unfinished for three days. Upgrade all members, then run metastore upgrade finish.
           runbook_url: "{{ $externalLabels.metastore_docs }}upgrade.md#finish"
+      - alert: MetaStoreTenantQuotaAlmostFull
+        expr: max by (namespace, job, tenant) (metastore_tenant_size_bytes / metastore_tenant_quota_bytes) > 0.8
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: The tenant {{ $labels.tenant }} takes more than 80 % of its quota. Its writes stop at 100 %.
+          runbook_url: "{{ $externalLabels.metastore_docs }}tenants.md#a-tenant-is-full"
+      - alert: MetaStoreTenantAlarm
+        expr: max by (namespace, job, tenant) (metastore_tenant_alarms) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: An alarm blocks the writes of the tenant {{ $labels.tenant }}. metastore tenant show names it.
+          runbook_url: "{{ $externalLabels.metastore_docs }}tenants.md#a-tenant-is-full"
+      - alert: MetaStoreTenantRefused
+        expr: sum by (namespace, job, tenant) (rate(metastore_tenant_refusals_total[5m])) > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: The limits of the tenant {{ $labels.tenant }} keep refusing its clients.
+          runbook_url: "{{ $externalLabels.metastore_docs }}tenants.md#limits"

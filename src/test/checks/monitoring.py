@@ -17,7 +17,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from cluster import Cluster, Setup, Timing
+from cluster import Cluster, Setup, Timing, output
 from members import Failure, free_address
 from report import Report
 
@@ -88,13 +88,17 @@ def check(cluster: Cluster, files: Path) -> None:
         "scrape_configs": [
             {"job_name": "members", "scheme": "https", "tls_config": tls, "static_configs": [{"targets": cluster.endpoints()}]},
             {"job_name": "agent", "static_configs": [{"targets": [agent]}]}]}))
+    access = ["--endpoints", f"https://{cluster.endpoints()[0]}", "--cacert", tls["ca_file"], "--cert", tls["cert_file"],
+              "--key", tls["key_file"]]
     backup = [cluster.setup.server, "backup", "run", cluster.directory / "backup", "--listen-metrics-url", f"http://{agent}",
-              "--endpoints", f"https://{cluster.endpoints()[0]}", "--cacert", tls["ca_file"], "--cert", tls["cert_file"],
-              "--key", tls["key_file"], "--work-dir", cluster.directory / "work"]
+              *access, "--work-dir", cluster.directory / "work"]
     scraping = ["prometheus", f"--config.file={settings}", f"--storage.tsdb.path={cluster.directory}/series",
                 f"--web.listen-address={prometheus}"]
     context = ssl.create_default_context(cafile=tls["ca_file"])
     context.load_cert_chain(tls["cert_file"], tls["key_file"])
+    # A new cluster reaches its level a moment after its start.
+    output([cluster.setup.server, "upgrade", "finish", "--yes", *access])
+    output([cluster.setup.server, "tenant", "add", "acme", *access])
     with (running(backup, cluster.directory / "agent.log", cluster.environment),
           running(scraping, cluster.directory / "prometheus.log", cluster.environment)):
         deadline, left = time.monotonic() + SECONDS_MAX, ["Prometheus does not respond"]

@@ -21,6 +21,7 @@ final class LimitsPage {
 
             This page lists the limits that have a setting, the metric that shows each, and what happens to a client that reaches it.
             [HTTP](rest.md) has some fixed limits of its own.
+            Each [tenant](tenants.md#limits) has its own quota and limits, and at most a quarter of several of these.
 
             - `metastore_client_refusals_total` counts refusals by the label `limit`, which is the name of the setting.
             - The member logs a warning when clients reach one of these limits, at most once a minute for each.
@@ -77,10 +78,11 @@ final class LimitsPage {
             Events on one stream that the client has not read|watch-buffer-bytes|etcd_debugging_mvcc_slow_watcher_total|The stream continues from the history and loses nothing.
             Previous values of one revision for a watcher: a third of this memory, and at most 1 GiB|message-memory-bytes|metastore_watcher_refusals_total|The watcher gets all earlier events. Then it is canceled with `mvcc: previous values are too large` and the revision.
             Event streams over HTTP|max-event-streams|metastore_http_requests_in_progress|429 with the code `TOO_MANY_REQUESTS`; an `EventSource` is told to [try again](rest.md#events)
-            Leases, by their number|max-leases|metastore_lease_refusals_total|The grant is rejected with `too many requests`.
+            Leases in the tenant `default`, by their number|max-leases|metastore_lease_refusals_total|The grant is rejected with `too many requests`.
             Leases|quota-backend-bytes|etcd_server_quota_backend_bytes|Leases are part of the data and count towards its quota.
             # Data
             Size of the data|quota-backend-bytes|etcd_server_quota_backend_bytes|`etcdserver: mvcc: database space exceeded`, and the alarm NOSPACE
+            Tenants|max-tenants|metastore_tenants|`tenant add` is rejected.
             Free space on the disk|disk-reserve-bytes|metastore_disk_level|`etcdserver: mvcc: database space exceeded` for writes that add data
             """;
 
