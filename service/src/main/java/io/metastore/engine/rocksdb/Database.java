@@ -14,11 +14,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -54,6 +57,9 @@ final class Database {
 
     /** Only the writer replaces them. */
     private volatile List<ColumnFamilyHandle> handles;
+
+    /** A flush that missed new families would write only a part of the commits that use them. */
+    private final ReadWriteLock familiesLock = new ReentrantReadWriteLock();
 
     private final ReadOptions readOptions = new ReadOptions();
     private final ReferenceCount uses;
@@ -259,6 +265,7 @@ final class Database {
     /** Creates the twins if they are needed. Only for the writer. */
     ColumnFamilyHandle familyForWrites(Keyspace keyspace) {
         if (!has(keyspace)) {
+            familiesLock.writeLock().lock();
             try {
                 handles =
                         Stream.concat(
@@ -267,9 +274,21 @@ final class Database {
                                 .toList();
             } catch (RocksDBException e) {
                 throw failed("write", e);
+            } finally {
+                familiesLock.writeLock().unlock();
             }
         }
         return family(keyspace);
+    }
+
+    /** Flushes all families at the same commit. */
+    void flush(FlushOptions options) throws RocksDBException {
+        familiesLock.readLock().lock();
+        try {
+            rocks.flush(options, new ArrayList<>(handles));
+        } finally {
+            familiesLock.readLock().unlock();
+        }
     }
 
     /** The families of HISTORY and its twin. */

@@ -1,6 +1,5 @@
 package io.metastore.engine.rocksdb;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyMetaData;
@@ -33,7 +32,7 @@ final class DatabaseMaintenance {
     static void flush(Database database) {
         try (FlushOptions options =
                 new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
-            database.rocks().flush(options, new ArrayList<>(database.families()));
+            database.flush(options);
         } catch (RocksDBException e) {
             throw database.failed("write", e);
         }
