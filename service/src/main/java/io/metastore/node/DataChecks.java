@@ -6,9 +6,7 @@ import io.metastore.node.membership.PeerRequestSender;
 import io.metastore.node.repair.AutoRepair;
 import io.metastore.node.repair.RepairRequests;
 import io.metastore.verification.ClusterHashes;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -48,6 +46,11 @@ final class DataChecks {
                         node.tenant().guards().alarms(),
                         node.environment);
         verification.includeTenants(this::ofTenants);
+        node.tenants().onChange(this::forget);
+    }
+
+    private synchronized void forget(Tenant removed) {
+        tenants.remove(removed);
     }
 
     private ClusterHashes hashesOf(Tenant tenant) {
@@ -60,9 +63,7 @@ final class DataChecks {
     }
 
     private synchronized List<Verification.Checks> ofTenants() {
-        Collection<Tenant> present = node.tenants().all();
-        tenants.keySet().retainAll(new HashSet<>(present));
-        return present.stream()
+        return node.tenants().all().stream()
                 .map(
                         tenant ->
                                 tenants.computeIfAbsent(

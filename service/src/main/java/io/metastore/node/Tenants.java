@@ -65,7 +65,7 @@ public final class Tenants {
         void ended(Tenant tenant);
 
         /** Some of its clients may no longer be admitted. */
-        void restricted(Tenant tenant);
+        default void restricted(Tenant tenant) {}
     }
 
     final TenantSums sums = new TenantSums();
@@ -135,7 +135,7 @@ public final class Tenants {
         }
         if (crowded != watchers >= settings.watches().watchersMax()) {
             crowded = !crowded;
-            all().forEach(this::limit);
+            limitAll();
         }
     }
 
@@ -163,7 +163,7 @@ public final class Tenants {
     /** The member has reloaded its settings. */
     void change(NodeSettings reloaded) {
         settings = reloaded;
-        all().forEach(this::limit);
+        limitAll();
     }
 
     @Nullable Applier applier(int number) {
@@ -200,7 +200,7 @@ public final class Tenants {
         follow();
     }
 
-    private void follow() {
+    private synchronized void follow() {
         Register register = node.stores.tenants().register();
         Map<Integer, Tenant> ended = new HashMap<>(present.byNumber);
         Map<Integer, Tenant> next = new TreeMap<>();
@@ -251,6 +251,11 @@ public final class Tenants {
         limit(tenant);
         tenant.maintenance().compaction().start();
         return tenant;
+    }
+
+    /** Beside {@link #follow}, it could bring back old limits, or the timer of a removed tenant. */
+    private synchronized void limitAll() {
+        all().forEach(this::limit);
     }
 
     private void limit(Tenant tenant) {
