@@ -106,7 +106,7 @@ public final class TenantProposer implements Proposer {
     }
 
     private @Nullable EtcdError refusal(Command command) {
-        if (waiting.get() > proposals.waitingMax() / SHARES
+        if (waiting.get() >= Math.max(1, proposals.waitingMax() / SHARES)
                 || waitingBytes.get() > proposals.waitingBytesMax() / SHARES) {
             return EtcdError.TENANT_SHARE;
         }

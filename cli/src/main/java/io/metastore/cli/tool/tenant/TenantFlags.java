@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -107,9 +108,7 @@ final class TenantFlags {
                     switch (limit.unit()) {
                         case COUNT -> Long.parseLong(text);
                         case BYTES -> Long.parseLong(ByteSize.inBytes(text));
-                        // Less than a second must not turn it off.
-                        case SECONDS ->
-                                Math.floorDiv(GoDuration.parse(text).toMillis() + 999, 1000);
+                        case SECONDS -> seconds(GoDuration.parse(text));
                     };
         } catch (IllegalArgumentException malformed) {
             String example =
@@ -124,6 +123,11 @@ final class TenantFlags {
             throw new IllegalArgumentException(limit.problem(value));
         }
         return value;
+    }
+
+    /** Rounds away from 0, which would turn compaction off. */
+    private static long seconds(Duration time) {
+        return time.getSeconds() + (time.getNano() > 0 && !time.isNegative() ? 1 : 0);
     }
 
     /** A private key in the same file stays here. */
