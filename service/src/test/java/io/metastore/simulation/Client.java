@@ -6,6 +6,7 @@ import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.node.Tenant;
 import io.metastore.simulation.process.Lane;
 import io.metastore.simulation.process.SimulatedExecutor;
 import java.util.ArrayList;
@@ -27,9 +28,10 @@ final class Client {
     private final Pace pace;
     private final Lane lane;
     private final SplittableRandom random;
+    private final int number;
     private final String name;
     private final List<Long> leases = new ArrayList<>();
-    private @Nullable SimulatedMember member;
+    private @Nullable Tenant tenant;
     private @Nullable SimulatedExecutor connection;
     private @Nullable Object waiting;
     private long waitingSince;
@@ -45,8 +47,9 @@ final class Client {
      */
     record Pace(long pauseMillisMax, boolean onlyReads) {}
 
-    /** What all clients share. */
-    record Requests(KeyRequests keys, LeaseRequests leases, Acknowledged acknowledged) {}
+    /** What all clients of a tenant share. */
+    record Requests(
+            int tenant, KeyRequests keys, LeaseRequests leases, Acknowledged acknowledged) {}
 
     /**
      * @param pace how it behaves
@@ -55,7 +58,8 @@ final class Client {
         this.cluster = cluster;
         this.requests = requests;
         this.pace = pace;
-        this.name = "c" + number;
+        this.number = number;
+        this.name = "c" + requests.tenant() + "." + number;
         this.lane = cluster.scheduler().lane(cluster.world(), name);
         this.random = lane.random();
     }
@@ -98,13 +102,13 @@ final class Client {
     }
 
     private void connect() {
-        List<SimulatedMember> running = cluster.running();
+        List<SimulatedMember> running = cluster.serving(requests.tenant());
         if (running.isEmpty()) {
             connection = null;
             return;
         }
         SimulatedMember chosen = running.get(random.nextInt(running.size()));
-        member = chosen;
+        tenant = chosen.tenant(requests.tenant());
         SimulatedExecutor opened = chosen.thread(name);
         connection = opened;
         chosen.onEnd(
@@ -128,11 +132,11 @@ final class Client {
         waiting = request;
         waitingSince = cluster.scheduler().nowMillis();
         Request.Sent sent = new Request.Sent(waitingSince, requests.acknowledged().revision());
-        SimulatedMember to = member;
+        Tenant to = tenant;
         SimulatedExecutor over = connection;
         over.execute(
                 () -> {
-                    request.send(to.node(), over)
+                    request.send(to, over)
                             .whenComplete(
                                     (response, failure) ->
                                             arrive(request, sent, response, failure));
@@ -244,14 +248,15 @@ final class Client {
 
     private Request<?> drawSwap(long revision) {
         ByteString key = key();
-        var current = cluster.order().keys().get(key, revision);
+        var current = cluster.order().of(requests.tenant()).keys().get(key, revision);
         long expected = current == null ? 0 : current.getModRevision();
         return requests.keys().swap(key, expected, value());
     }
 
     private Request<?> drawLease(int dice) {
         if (dice < 88 || leases.isEmpty()) {
-            long id = 1_000L * (1 + lane.id()) + leases.size();
+            // The clients of other tenants use the same ids.
+            long id = 1_000L * number + leases.size();
             leases.add(id);
             return requests.leases().grant(id, 1 + random.nextInt(5));
         } else if (dice < 94) {

@@ -6,11 +6,14 @@ import io.metastore.simulation.process.Scheduler;
 import io.metastore.simulation.raft.Bugs;
 import io.metastore.simulation.raft.CommitOrder;
 import io.metastore.simulation.raft.SimulatedConsensus;
+import io.metastore.verification.Inconsistency;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** All members and what is between them. */
 final class Cluster {
@@ -26,6 +29,7 @@ final class Cluster {
     private final long id;
     private long wallJumpMillis;
     private boolean autoRepair;
+    private @Nullable List<Inconsistency> findings;
 
     /**
      * @param size members the cluster starts with
@@ -84,6 +88,11 @@ final class Cluster {
         return members.values().stream().filter(SimulatedMember::isRunning).toList();
     }
 
+    /** The members that run and have a tenant. */
+    List<SimulatedMember> serving(int tenant) {
+        return running().stream().filter(member -> member.tenant(tenant) != null).toList();
+    }
+
     SimulatedConsensus.Surroundings surroundings() {
         return new SimulatedConsensus.Surroundings(
                 scheduler,
@@ -126,6 +135,20 @@ final class Cluster {
             if (consensus != null) {
                 consensus.disconnected(member.id());
             }
+        }
+    }
+
+    /** From now on, a difference that members find is no failure, and goes to this list. */
+    List<Inconsistency> expectDifferences() {
+        findings = new ArrayList<>();
+        return findings;
+    }
+
+    void differs(Inconsistency finding) {
+        if (findings == null) {
+            scheduler.fail(new SimulationFailure("members differ: " + finding, null));
+        } else {
+            findings.add(finding);
         }
     }
 

@@ -20,24 +20,24 @@ import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.mvcc.row.KeyRange;
-import io.metastore.node.Node;
+import io.metastore.node.Tenant;
 import io.metastore.node.access.Caller;
-import io.metastore.simulation.raft.CommitOrder;
 import io.metastore.simulation.raft.KeyHistory;
+import io.metastore.simulation.raft.Reference;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /** Requests for keys, each with the one right answer. Every value that is put is put only once. */
 final class KeyRequests {
-    private final CommitOrder order;
+    private final Reference reference;
     private final KeyHistory keys;
     private final Acknowledged acknowledged;
     private long compactionRequested;
 
-    KeyRequests(CommitOrder order, Acknowledged acknowledged) {
-        this.order = order;
-        this.keys = order.keys();
+    KeyRequests(Reference reference, Acknowledged acknowledged) {
+        this.reference = reference;
+        this.keys = reference.keys();
         this.acknowledged = acknowledged;
     }
 
@@ -48,8 +48,8 @@ final class KeyRequests {
     Request<PutResponse> put(PutRequest request) {
         return new Request<>() {
             @Override
-            public CompletionStage<PutResponse> send(Node node, Executor executor) {
-                return node.tenant().kv().put(request, Caller.ofMember(executor));
+            public CompletionStage<PutResponse> send(Tenant tenant, Executor executor) {
+                return tenant.kv().put(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -83,8 +83,8 @@ final class KeyRequests {
     Request<RangeResponse> range(RangeRequest request) {
         return new Request<>() {
             @Override
-            public CompletionStage<RangeResponse> send(Node node, Executor executor) {
-                return node.tenant().kv().range(request, Caller.ofMember(executor));
+            public CompletionStage<RangeResponse> send(Tenant tenant, Executor executor) {
+                return tenant.kv().range(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -125,7 +125,7 @@ final class KeyRequests {
     /** A revision is refused only when it was compacted, or is in the future. */
     private void refusedAt(long revision, EtcdError error, Request.Sent linearizable) {
         if (error == EtcdError.COMPACTED) {
-            require(revision < order.compactRevision(), "%d is not compacted", revision);
+            require(revision < reference.compactRevision(), "%d is not compacted", revision);
         } else if (error == EtcdError.FUTURE_REVISION && linearizable != null) {
             require(revision > linearizable.revision(), "%d has been", revision);
         }
@@ -134,8 +134,8 @@ final class KeyRequests {
     Request<DeleteRangeResponse> delete(DeleteRangeRequest request) {
         return new Request<>() {
             @Override
-            public CompletionStage<DeleteRangeResponse> send(Node node, Executor executor) {
-                return node.tenant().kv().deleteRange(request, Caller.ofMember(executor));
+            public CompletionStage<DeleteRangeResponse> send(Tenant tenant, Executor executor) {
+                return tenant.kv().deleteRange(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -185,8 +185,8 @@ final class KeyRequests {
                         .build();
         return new Request<>() {
             @Override
-            public CompletionStage<TxnResponse> send(Node node, Executor executor) {
-                return node.tenant().kv().txn(request, Caller.ofMember(executor));
+            public CompletionStage<TxnResponse> send(Tenant tenant, Executor executor) {
+                return tenant.kv().txn(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -226,8 +226,8 @@ final class KeyRequests {
                 TxnRequest.newBuilder().addSuccess(read(one)).addSuccess(read(other)).build();
         return new Request<>() {
             @Override
-            public CompletionStage<TxnResponse> send(Node node, Executor executor) {
-                return node.tenant().kv().txn(request, Caller.ofMember(executor));
+            public CompletionStage<TxnResponse> send(Tenant tenant, Executor executor) {
+                return tenant.kv().txn(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -249,9 +249,8 @@ final class KeyRequests {
     Request<HashKVResponse> hash() {
         return new Request<>() {
             @Override
-            public CompletionStage<HashKVResponse> send(Node node, Executor executor) {
-                return node.tenant()
-                        .maintenance()
+            public CompletionStage<HashKVResponse> send(Tenant tenant, Executor executor) {
+                return tenant.maintenance()
                         .hashes()
                         .hashKv(HashKVRequest.getDefaultInstance(), Caller.ofMember(executor));
             }
@@ -260,8 +259,9 @@ final class KeyRequests {
             public void answered(HashKVResponse response, Sent sent) {
                 // It depends on the compaction too, and this member may know an older one.
                 require(
-                        response.getCompactRevision() != order.compactRevision()
-                                || response.getHash() == order.hashKv(response.getHashRevision()),
+                        response.getCompactRevision() != reference.compactRevision()
+                                || response.getHash()
+                                        == reference.hashKv(response.getHashRevision()),
                         "a wrong hash at %d",
                         response.getHashRevision());
             }
@@ -295,17 +295,17 @@ final class KeyRequests {
         compactionRequested = Math.max(compactionRequested, revision);
         return new Request<>() {
             @Override
-            public CompletionStage<CompactionResponse> send(Node node, Executor executor) {
-                return node.tenant().compactions().compact(request, Caller.ofMember(executor));
+            public CompletionStage<CompactionResponse> send(Tenant tenant, Executor executor) {
+                return tenant.compactions().compact(request, Caller.ofMember(executor));
             }
 
             @Override
             public void answered(CompactionResponse response, Sent sent) {
                 require(
-                        order.compactRevision() >= revision
-                                && order.compactRevision() <= compactionRequested,
+                        reference.compactRevision() >= revision
+                                && reference.compactRevision() <= compactionRequested,
                         "compacted to %d, asked for %d",
-                        order.compactRevision(),
+                        reference.compactRevision(),
                         compactionRequested);
                 acknowledged.linearizable(response.getHeader(), sent);
             }
@@ -313,7 +313,10 @@ final class KeyRequests {
             @Override
             public void refused(EtcdError error, Sent sent) {
                 if (error == EtcdError.COMPACTED) {
-                    require(revision <= order.compactRevision(), "%d is not compacted", revision);
+                    require(
+                            revision <= reference.compactRevision(),
+                            "%d is not compacted",
+                            revision);
                 }
             }
 

@@ -11,7 +11,7 @@ import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
 import io.metastore.api.etcdserverpb.LeaseRevokeResponse;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
-import io.metastore.node.Node;
+import io.metastore.node.Tenant;
 import io.metastore.node.access.Caller;
 import io.metastore.simulation.raft.LeaseHistory;
 import java.util.Set;
@@ -39,8 +39,8 @@ final class LeaseRequests {
                 LeaseGrantRequest.newBuilder().setID(id).setTTL(ttlSeconds).build();
         return new Request<>() {
             @Override
-            public CompletionStage<LeaseGrantResponse> send(Node node, Executor executor) {
-                return node.tenant().leases().grant(request, Caller.ofMember(executor));
+            public CompletionStage<LeaseGrantResponse> send(Tenant tenant, Executor executor) {
+                return tenant.leases().grant(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -68,8 +68,8 @@ final class LeaseRequests {
         LeaseKeepAliveRequest request = LeaseKeepAliveRequest.newBuilder().setID(id).build();
         return new Request<>() {
             @Override
-            public CompletionStage<LeaseKeepAliveResponse> send(Node node, Executor executor) {
-                return node.tenant().leases().keepAlive(request, Caller.ofMember(executor));
+            public CompletionStage<LeaseKeepAliveResponse> send(Tenant tenant, Executor executor) {
+                return tenant.leases().keepAlive(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -96,9 +96,9 @@ final class LeaseRequests {
         LeaseRevokeRequest request = LeaseRevokeRequest.newBuilder().setID(id).build();
         return new Request<>() {
             @Override
-            public CompletionStage<LeaseRevokeResponse> send(Node node, Executor executor) {
+            public CompletionStage<LeaseRevokeResponse> send(Tenant tenant, Executor executor) {
                 leases.revoking(id, nowMillis.getAsLong());
-                return node.tenant().leases().revoke(request, Caller.ofMember(executor));
+                return tenant.leases().revoke(request, Caller.ofMember(executor));
             }
 
             @Override
@@ -121,8 +121,8 @@ final class LeaseRequests {
         boolean wasGone = gone.contains(id);
         return new Request<>() {
             @Override
-            public CompletionStage<LeaseTimeToLiveResponse> send(Node node, Executor executor) {
-                return node.tenant().leases().timeToLive(request, Caller.ofMember(executor));
+            public CompletionStage<LeaseTimeToLiveResponse> send(Tenant tenant, Executor executor) {
+                return tenant.leases().timeToLive(request, Caller.ofMember(executor));
             }
 
             @Override

@@ -1,13 +1,13 @@
 package io.metastore.simulation;
 
 import io.metastore.api.EtcdError;
-import io.metastore.node.Node;
+import io.metastore.node.Tenant;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /** One request of a client, and what has to be true of its answer. */
 interface Request<T> {
-    CompletionStage<T> send(Node node, Executor executor);
+    CompletionStage<T> send(Tenant tenant, Executor executor);
 
     /**
      * Checks an answer.

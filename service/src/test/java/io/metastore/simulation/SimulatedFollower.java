@@ -157,7 +157,7 @@ final class SimulatedFollower {
                 sendBase(epoch, primary.running().get(0).engine());
             }
         } else if (epoch.status().getState().getMode() == Mode.STANDBY) {
-            KeyHistory history = primary.order().keys();
+            KeyHistory history = primary.order().of(0).keys();
             while (revision < history.revision()) {
                 var step = Changes.newBuilder().setRevision(++revision);
                 history.changes(KeyRange.everything(), revision, revision)
@@ -174,7 +174,9 @@ final class SimulatedFollower {
                         ImportStep.newBuilder()
                                 .setChanges(
                                         mark.setCompactRevision(
-                                                Math.max(0, primary.order().compactRevision())))
+                                                Math.max(
+                                                        0,
+                                                        primary.order().of(0).compactRevision())))
                                 .build());
             }
         }

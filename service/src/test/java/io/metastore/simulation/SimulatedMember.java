@@ -7,6 +7,7 @@ import io.metastore.member.Identity;
 import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
 import io.metastore.node.NodeSettings;
+import io.metastore.node.Tenant;
 import io.metastore.node.access.Caller;
 import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.auth.AuthSettings;
@@ -134,6 +135,11 @@ final class SimulatedMember {
 
     Node node() {
         return run().node();
+    }
+
+    /** Null if the present run has no tenant with this number. */
+    @Nullable Tenant tenant(int number) {
+        return number == 0 ? node().tenant() : node().tenants().present().numbered(number);
     }
 
     SimulatedEngine engine() {
@@ -324,7 +330,7 @@ final class SimulatedMember {
 
         @Override
         public void inconsistent(Inconsistency finding) {
-            cluster.scheduler().fail(new SimulationFailure("members differ: " + finding, null));
+            cluster.differs(finding);
         }
     }
 }

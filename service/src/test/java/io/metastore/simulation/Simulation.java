@@ -4,6 +4,7 @@ import io.metastore.simulation.process.Crash;
 import io.metastore.simulation.process.Scheduler;
 import io.metastore.simulation.raft.Bugs;
 import io.metastore.simulation.raft.CommitOrder;
+import io.metastore.simulation.raft.Reference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ final class Simulation {
     private final Scheduler scheduler;
     private final List<Client> clients = new ArrayList<>();
     private final List<WatchClient> watchers = new ArrayList<>();
+    private final List<Acknowledged> told = new ArrayList<>();
 
     /**
      * What kind of life it is.
@@ -36,13 +38,24 @@ final class Simulation {
      * @param size members; 0 for a number that the seed draws
      * @param pauseMillisMax longest time between two requests of a client
      * @param activeMillis how long the trouble lasts
+     * @param tenants the highest number of a tenant that gets clients
      */
     record Plan(
             int size,
             int clients,
             long pauseMillisMax,
             long activeMillis,
-            Function<Cluster, Script> script) {}
+            Function<Cluster, Script> script,
+            int tenants) {
+        Plan(
+                int size,
+                int clients,
+                long pauseMillisMax,
+                long activeMillis,
+                Function<Cluster, Script> script) {
+            this(size, clients, pauseMillisMax, activeMillis, script, 0);
+        }
+    }
 
     /**
      * What came of it.
@@ -78,6 +91,12 @@ final class Simulation {
                 .run();
     }
 
+    /** A life full of faults, in which tenants come and go. */
+    static Result runWithTenants(long seed) {
+        Plan plan = new Plan(0, 4, 300, 12_000, TenantChanges::new, TenantChanges.NUMBERS);
+        return new Simulation(seed, Bugs.none(), plan).run();
+    }
+
     /** A life with one crash. */
     static Result run(long seed, CrashAtHop.Place place) {
         Plan plan = new Plan(3, 8, 20, 8_500, cluster -> new CrashAtHop(cluster, place));
@@ -104,8 +123,12 @@ final class Simulation {
         int drawn = SIZES.get(random.nextInt(SIZES.size()));
         int size = plan.size() == 0 ? drawn : plan.size();
         Cluster cluster = new Cluster(scheduler, size, random.split(), bugs);
-        Acknowledged acknowledged = new Acknowledged(cluster.order().keys());
-        populate(cluster, acknowledged);
+        for (int tenant = 0; tenant <= plan.tenants(); tenant++) {
+            populate(cluster, tenant);
+        }
+        cluster.members().forEach(SimulatedMember::start);
+        clients.forEach(Client::start);
+        watchers.forEach(WatchClient::start);
         Script script = plan.script().apply(cluster);
         script.start();
         for (long passed = 0; passed < plan.activeMillis(); passed += CHECK_MILLIS) {
@@ -120,7 +143,7 @@ final class Simulation {
         Acknowledged.require(answers() > answersBefore, "no answers after the faults");
         checkSettled(cluster);
         script.check();
-        acknowledged.checkRefused();
+        told.forEach(Acknowledged::checkRefused);
         script.checkSettled();
         int events = watchers.stream().mapToInt(WatchClient::events).sum();
         long entries = cluster.order().index();
@@ -133,12 +156,15 @@ final class Simulation {
                 scheduler.counts());
     }
 
-    private void populate(Cluster cluster, Acknowledged acknowledged) {
-        CommitOrder order = cluster.order();
+    private void populate(Cluster cluster, int tenant) {
+        Reference reference = cluster.order().of(tenant);
+        Acknowledged acknowledged = new Acknowledged(reference.keys());
+        told.add(acknowledged);
         Client.Requests requests =
                 new Client.Requests(
-                        new KeyRequests(order, acknowledged),
-                        new LeaseRequests(order.leases(), acknowledged, scheduler::nowMillis),
+                        tenant,
+                        new KeyRequests(reference, acknowledged),
+                        new LeaseRequests(reference.leases(), acknowledged, scheduler::nowMillis),
                         acknowledged);
         for (int i = 1; i <= plan.clients(); i++) {
             boolean onlyReads = i > plan.clients() - READERS;
@@ -150,11 +176,8 @@ final class Simulation {
                             new Client.Pace(plan.pauseMillisMax(), onlyReads)));
         }
         for (int i = 1; i <= WATCHERS; i++) {
-            watchers.add(new WatchClient(cluster, i));
+            watchers.add(new WatchClient(cluster, tenant, i));
         }
-        cluster.members().forEach(SimulatedMember::start);
-        clients.forEach(Client::start);
-        watchers.forEach(WatchClient::start);
     }
 
     private int answers() {
@@ -165,7 +188,7 @@ final class Simulation {
         CommitOrder order = cluster.order();
         clients.forEach(Client::checkAnswered);
         watchers.forEach(WatchClient::checkComplete);
-        Acknowledged.require(!order.hasLeases(), "leases do not expire");
+        Acknowledged.require(!order.of(0).hasLeases(), "leases do not expire");
         cluster.checkStates();
         for (SimulatedMember member : cluster.members()) {
             long applied = member.engine().appliedIndex();

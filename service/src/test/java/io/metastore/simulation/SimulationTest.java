@@ -78,6 +78,22 @@ class SimulationTest {
     }
 
     @Test
+    void each_tenant_has_a_history_of_its_own_while_others_come_and_go() {
+        LongStream seeds = SEED >= 0 ? LongStream.of(SEED) : Seeds.of(Math.max(1, SEEDS / 8));
+
+        List<Result> results = seeds.parallel().mapToObj(Simulation::runWithTenants).toList();
+
+        if (results.size() >= 12) {
+            assertThat(totals(results))
+                    .containsKeys(
+                            "ends",
+                            "snapshots installed",
+                            "entries of several tenants",
+                            "commands of removed tenants");
+        }
+    }
+
+    @Test
     void the_same_seed_makes_the_same_steps() {
         Result first = Simulation.run(7, Bugs.none());
         Result second = Simulation.run(7, Bugs.none());

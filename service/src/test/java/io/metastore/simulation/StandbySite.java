@@ -72,7 +72,7 @@ final class StandbySite implements Script {
         }
         var store = new MvccStore(member.engine());
         long revision = store.revision();
-        KeyHistory truth = primary.order().keys();
+        KeyHistory truth = primary.order().of(0).keys();
         assertThat(revision).isLessThanOrEqualTo(truth.revision());
         assertThat(keys(store)).isEqualTo(truth.range(KeyRange.everything(), revision));
         long from = Math.max(2, store.compactRevision() + 1);
@@ -116,9 +116,9 @@ final class StandbySite implements Script {
         standby.checkStates();
         for (SimulatedMember member : standby.members()) {
             var store = new MvccStore(member.engine());
-            assertThat(store.revision()).isEqualTo(primary.order().keys().revision());
+            assertThat(store.revision()).isEqualTo(primary.order().of(0).keys().revision());
             assertThat(store.hasher().computedAt(0).hash().hash())
-                    .isEqualTo(primary.order().hashKv(0));
+                    .isEqualTo(primary.order().of(0).hashKv(0));
         }
         followers.get(0).stop();
         SimulatedMember member = standby.members().get(0);
@@ -138,7 +138,7 @@ final class StandbySite implements Script {
         primary.scheduler().runFor(4000);
         standby.checkStates();
         assertThat(StandbyStore.read(member.engine()).getPromotion().getRevision())
-                .isEqualTo(primary.order().keys().revision());
+                .isEqualTo(primary.order().of(0).keys().revision());
         primary.scheduler().count("promotions");
     }
 }

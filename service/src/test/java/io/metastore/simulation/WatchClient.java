@@ -11,6 +11,8 @@ import io.metastore.mvcc.Change;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.simulation.process.Lane;
 import io.metastore.simulation.process.SimulatedExecutor;
+import io.metastore.simulation.raft.Reference;
+import io.metastore.watch.WatchHub;
 import io.metastore.watch.WatchPermission;
 import io.metastore.watch.WatchSink;
 import io.metastore.watch.WatchStream;
@@ -27,6 +29,8 @@ final class WatchClient {
     private static final long CREDIT_PAUSE_NANOS_MAX = 400_000_000;
 
     private final Cluster cluster;
+    private final int tenant;
+    private final Reference reference;
     private final Lane lane;
     private final SplittableRandom random;
     private final String name;
@@ -41,9 +45,11 @@ final class WatchClient {
     private @Nullable Stream stream;
     private int events;
 
-    WatchClient(Cluster cluster, int number) {
+    WatchClient(Cluster cluster, int tenant, int number) {
         this.cluster = cluster;
-        this.name = "w" + number;
+        this.tenant = tenant;
+        this.reference = cluster.order().of(tenant);
+        this.name = "w" + tenant + "." + number;
         this.lane = cluster.scheduler().lane(cluster.world(), name);
         this.random = lane.random();
         this.key = ByteString.copyFromUtf8("k" + random.nextInt(4));
@@ -60,15 +66,18 @@ final class WatchClient {
         lane.after(lane.upTo(50_000_000), "watch", this::connect);
     }
 
-    /** Fails unless everything has been seen. */
+    /** Fails unless everything has been seen, or the tenant is gone. */
     void checkComplete() {
-        List<Change> missing = cluster.order().keys().changes(range, next, Long.MAX_VALUE);
+        if (cluster.serving(tenant).isEmpty()) {
+            return;
+        }
+        List<Change> missing = reference.keys().changes(range, next, Long.MAX_VALUE);
         require(next != 0, "%s never began", name);
         require(missing.isEmpty(), "%s has not seen %s", name, missing);
     }
 
     private void connect() {
-        List<SimulatedMember> running = cluster.running();
+        List<SimulatedMember> running = cluster.serving(tenant);
         if (running.isEmpty()) {
             start();
             return;
@@ -96,9 +105,10 @@ final class WatchClient {
         }
 
         void open() {
+            WatchHub watches = member.tenant(tenant).watches();
             thread.execute(
                     () -> {
-                        WatchStream created = member.node().tenant().watches().open(this, thread);
+                        WatchStream created = watches.open(this, thread);
                         open = created;
                         created.create(
                                 WatchCreateRequest.newBuilder()
@@ -109,7 +119,6 @@ final class WatchClient {
                                         .setProgressNotify(true)
                                         .build(),
                                 WatchPermission.EVERYTHING);
-                        ;
                     });
             pay();
         }
@@ -175,7 +184,7 @@ final class WatchClient {
 
     private void receive(WatchResponse response) {
         long revision = response.getHeader().getRevision();
-        require(revision <= cluster.order().keys().revision(), "%s sees the future", name);
+        require(revision <= reference.keys().revision(), "%s sees the future", name);
         if (response.getCreated() && !response.getCanceled()) {
             next = next == 0 ? revision + 1 : next;
         } else if (response.getCanceled()) {
@@ -189,7 +198,7 @@ final class WatchClient {
         long compacted = response.getCompactRevision();
         require(compacted > next, "%s was canceled at %d for %d", name, next, compacted);
         require(
-                compacted <= cluster.order().compactRevision(),
+                compacted <= reference.compactRevision(),
                 "%s: %d is not compacted",
                 name,
                 compacted);
@@ -200,7 +209,7 @@ final class WatchClient {
     }
 
     private void accept(WatchResponse response, long revision) {
-        List<Change> expected = cluster.order().keys().changes(range, next, revision);
+        List<Change> expected = reference.keys().changes(range, next, revision);
         int count = response.getEventsCount();
         List<Event> seen = new ArrayList<>();
         for (Event event : response.getEventsList()) {
@@ -222,14 +231,14 @@ final class WatchClient {
 
     private void checkPrevious(Event event) {
         long before = event.getKv().getModRevision() - 1;
-        var expected = cluster.order().keys().get(event.getKv().getKey(), before);
+        var expected = reference.keys().get(event.getKv().getKey(), before);
         if (!prevKv) {
             require(!event.hasPrevKv(), "%s did not ask for what was before", name);
         } else if (event.hasPrevKv()) {
             require(event.getPrevKv().equals(expected), "%s: wrong previous %s", name, event);
         } else {
             require(
-                    expected == null || before < cluster.order().compactRevision(),
+                    expected == null || before < reference.compactRevision(),
                     "%s: previous of %s is missing",
                     name,
                     event);

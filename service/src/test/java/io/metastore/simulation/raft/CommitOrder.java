@@ -1,25 +1,25 @@
 package io.metastore.simulation.raft;
 
-import io.metastore.api.etcdserverpb.ResponseHeader;
-import io.metastore.apply.Applier;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.metastore.apply.Entry;
-import io.metastore.apply.EntryResult;
-import io.metastore.apply.StateStores;
 import io.metastore.command.Command;
 import io.metastore.engine.Engine;
-import io.metastore.engine.Snapshot;
-import io.metastore.engine.WriteBatch;
-import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.engine.TenantEngine;
+import io.metastore.engine.TenantSizes;
 import io.metastore.lease.LeaseStore;
-import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.MvccStore;
+import io.metastore.mvcc.ReadTxn;
+import io.metastore.mvcc.row.KeyRange;
 import io.metastore.simulation.process.Scheduler;
-import io.metastore.standby.StandbyStore;
+import io.metastore.tenant.Register;
+import io.metastore.tenant.TenantStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What the group has agreed on, in order, as the simulation sees it at the moment of each commit,
@@ -29,34 +29,32 @@ public final class CommitOrder {
     private final Scheduler scheduler;
     private final Bugs bugs;
     private final List<LogEntry> entries = new ArrayList<>();
-    private final List<Snapshot> states = new ArrayList<>();
     private final Map<Long, Integer> hashes = new HashMap<>();
-    private final Engine engine = new MemoryEngine();
-    private final LeaseStore leases;
-    private final Applier applier;
-    private final KeyHistory keys = new KeyHistory();
-    private final TimeHistory times = new TimeHistory();
-    private final LeaseHistory leaseHistory = new LeaseHistory();
+    private final Reference own;
+    private final Map<Integer, Reference> tenants = new TreeMap<>();
+
+    /** The tenants that existed after the last entry. */
+    private Register register;
+
+    /** The hash of the whole state that the first member had, by tenant and index. */
+    private final Map<List<Long>, Integer> tenantHashes = new HashMap<>();
 
     public CommitOrder(Scheduler scheduler, Bugs bugs) {
         this.scheduler = scheduler;
         this.bugs = bugs;
-        StateStores stores = StateStores.of(engine);
-        this.leases = stores.leases();
-        this.applier =
-                new Applier(
-                        stores,
-                        revision -> ResponseHeader.newBuilder().setRevision(revision).build(),
-                        () -> false);
-        states.add(engine.snapshot());
+        this.own = new Reference(scheduler, bugs);
+        this.register = own.stores.tenants().register();
     }
 
-    public KeyHistory keys() {
-        return keys;
+    /** The tenant with this number, which may be gone or yet to come; 0 for "default". */
+    public Reference of(int tenant) {
+        return tenant == 0
+                ? own
+                : tenants.computeIfAbsent(tenant, first -> Reference.ofTenant(scheduler, bugs));
     }
 
-    public LeaseHistory leases() {
-        return leaseHistory;
+    public Register register() {
+        return register;
     }
 
     /** Entries committed so far. */
@@ -66,7 +64,7 @@ public final class CommitOrder {
 
     /** The last entry that changes the state. */
     public long appliedIndex() {
-        return engine.appliedIndex();
+        return own.engine.appliedIndex();
     }
 
     /** A member has learned that entries of its log are committed. */
@@ -93,47 +91,39 @@ public final class CommitOrder {
 
     private void apply(LogEntry logEntry) {
         byte[] data = logEntry.data();
-        if (data != null) {
-            Entry entry = Entry.parse(data);
-            EntryResult result;
-            try (WriteBatch batch = new MistakenBatch(engine.begin(), bugs)) {
-                batch.applied(logEntry.index(), logEntry.term());
-                result =
-                        applier.apply(
-                                entry,
-                                logEntry.index(),
-                                batch,
-                                command -> AnswerRoom.UNBOUNDED,
-                                (command, outcome) -> {});
-                batch.commit();
-            }
-            if (result.outcomes().isEmpty()) {
-                scheduler.count("retries");
-            }
-            result.changes().forEach(keys::add);
-            // Imported revisions have the times of their primary.
-            if (StandbyStore.read(engine).getEpoch() == 0) {
-                times.applied(entry, engine, scheduler);
-            }
-            leaseHistory.applied(scheduler.nowMillis(), engine, named(entry));
+        if (data == null) {
+            return;
         }
-        states.add(engine.snapshot());
+        Entry entry = Entry.parse(data);
+        Map<Integer, List<Command>> parts = new TreeMap<>();
+        own.apply(logEntry, entry, command -> assign(command, parts));
+        register = own.stores.tenants().register();
+        if (parts.size() > 1) {
+            scheduler.count("entries of several tenants");
+        }
+        parts.forEach(
+                (tenant, commands) ->
+                        of(tenant)
+                                .apply(
+                                        logEntry,
+                                        new Entry(
+                                                1,
+                                                logEntry.index(),
+                                                entry.leaseClockMillis(),
+                                                commands,
+                                                entry.unixSeconds()),
+                                        command -> {}));
     }
 
-    private static List<Long> named(Entry entry) {
-        return entry.commands().stream()
-                .flatMap(
-                        command ->
-                                switch (command.getRequestCase()) {
-                                    case LEASE_GRANT ->
-                                            List.of(command.getLeaseGrant().getID()).stream();
-                                    case LEASE_REVOKE ->
-                                            List.of(command.getLeaseRevoke().getID()).stream();
-                                    case LEASE_EXPIRY ->
-                                            command.getLeaseExpiry().getIdsList().stream();
-                                    default -> List.<Long>of().stream();
-                                })
-                .toList();
+    private void assign(Command command, Map<Integer, List<Command>> parts) {
+        int tenant = command.getTenant();
+        if (register.numbered(tenant) != null
+                && own.stores.tenants().register().numbered(tenant) != null) {
+            parts.computeIfAbsent(tenant, first -> new ArrayList<>())
+                    .add(command.toBuilder().clearTenant().build());
+        } else if (tenant != 0) {
+            scheduler.count("commands of removed tenants");
+        }
     }
 
     /** Compares the state of a member with what it has to be. */
@@ -142,34 +132,39 @@ public final class CommitOrder {
         if (index > entries.size()) {
             throw new AssertionError(member + " has applied " + index + ", which is not committed");
         }
-        int hash = new MvccStore(state).hasher().ofState().hash().hash();
-        if (hash != hashAt(index)) {
+        if (hashOf(state) != hashes.computeIfAbsent(index, at -> hashOf(own.at(at)))) {
             throw new AssertionError(
                     "%s differs from the commit order at %d".formatted(member, index));
         }
+        TenantStore.read(state).all().forEach(tenant -> check(member, state, tenant.getNumber()));
     }
 
-    private int hashAt(long index) {
-        return hashes.computeIfAbsent(
-                index,
-                i -> {
-                    MemoryEngine copy = new MemoryEngine();
-                    copy.restore(Disk.source(states.get(i.intValue())));
-                    return new MvccStore(copy).hasher().ofState().hash().hash();
-                });
+    private void check(String member, Engine state, int number) {
+        long index = state.appliedIndex();
+        String where = "tenant %d of %s at %d".formatted(number, member, index);
+        var tenant = new TenantEngine(state, number, () -> {});
+        assertThat(contents(tenant)).as(where).isEqualTo(contents(of(number).at(index)));
+        assertThat(tenant.usage()).as(where).isEqualTo(TenantSizes.recount(state, number));
+        int hash = hashOf(tenant);
+        assertThat(hash)
+                .as(where)
+                .isEqualTo(
+                        tenantHashes.merge(
+                                List.of((long) number, index), hash, (first, later) -> first));
     }
 
-    /** The hash of the history at a revision, as every member has to tell it now. */
-    public int hashKv(long revision) {
-        return new MvccStore(engine).hasher().computedAt(revision).hash().hash();
+    private static int hashOf(Engine state) {
+        return new MvccStore(state).hasher().ofState().hash().hash();
     }
 
-    public long compactRevision() {
-        return new MvccStore(engine).compactRevision();
-    }
-
-    public boolean hasLeases() {
-        return !leases.isEmpty();
+    private static List<Object> contents(Engine state) {
+        var store = new MvccStore(state);
+        List<Object> contents = new ArrayList<>(LeaseStore.all(state));
+        contents.add(store.hasher().computedAt(0).hash());
+        try (ReadTxn read = store.read()) {
+            read.visit(KeyRange.everything(), contents::add);
+        }
+        return contents;
     }
 
     /** Commands by kind, to see what a run has exercised. */
