@@ -14,6 +14,7 @@ import io.metastore.node.SoloMember;
 import io.metastore.node.Tenant;
 import io.metastore.node.access.Callers;
 import io.metastore.node.kv.AmpleMemory;
+import io.metastore.node.tenancy.TenantService;
 import io.quarkus.grpc.ExceptionHandler;
 import io.quarkus.grpc.ExceptionHandlerProvider;
 import io.quarkus.grpc.stubs.ServerCalls;
@@ -59,12 +60,23 @@ public final class SoloServer implements AutoCloseable {
 
     /** Closes the member when it is closed. */
     public SoloServer(SoloMember member) {
+        this(member, services(member.node()));
+    }
+
+    /** Serves nothing but the calls that manage tenants. */
+    public static SoloServer ofTenants(SoloMember member, TenantService tenants) {
+        return new SoloServer(
+                member,
+                List.of(new TenantsGrpcService(new Calls(member.node().tenant()), tenants)));
+    }
+
+    private SoloServer(SoloMember member, List<BindableService> services) {
         this.member = member;
         Router router = Router.router(vertx);
         router.route()
                 .handler(
                         new GrpcRoute(
-                                services(member.node()),
+                                services,
                                 List.of(credentials(member.node())),
                                 MESSAGE_BYTES_MAX,
                                 new MessageWork(AmpleMemory::open)));

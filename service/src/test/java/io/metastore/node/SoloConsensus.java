@@ -23,17 +23,27 @@ import org.jspecify.annotations.Nullable;
 final class SoloConsensus implements Consensus {
     private static final long SELF = 1;
 
-    private final ExecutorService applyThread =
-            Executors.newSingleThreadExecutor(
-                    task -> {
-                        Thread thread = new Thread(task, "apply");
-                        thread.setDaemon(true);
-                        return thread;
-                    });
-    private final AtomicLong index = new AtomicLong();
+    private final ExecutorService applyThread;
+    private final AtomicLong index;
     private volatile @Nullable StateMachine waiting;
     private volatile @Nullable StateMachine machine;
     private volatile @Nullable PeerHandler handler;
+
+    SoloConsensus() {
+        this(
+                Executors.newSingleThreadExecutor(
+                        task -> {
+                            Thread thread = new Thread(task, "apply");
+                            thread.setDaemon(true);
+                            return thread;
+                        }),
+                0);
+    }
+
+    SoloConsensus(ExecutorService applyThread, long appliedIndex) {
+        this.applyThread = applyThread;
+        this.index = new AtomicLong(appliedIndex);
+    }
 
     @Override
     public void start(StateMachine machine, PeerHandler handler) {

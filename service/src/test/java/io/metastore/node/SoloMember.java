@@ -142,7 +142,7 @@ public final class SoloMember implements AutoCloseable {
         return node;
     }
 
-    private static NodeSettings settings(boolean learner, Placement placement, long clusterId) {
+    static NodeSettings settings(boolean learner, Placement placement, long clusterId) {
         Member self =
                 Member.newBuilder()
                         .setID(1)

@@ -16,6 +16,8 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.spec.ECGenParameterSpec;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,24 @@ class JwtTokensTest {
         assertThat(principal.user()).isEqualTo("alice");
         assertThat(principal.author().getAuthRevision()).isEqualTo(fixture.state().revision());
         assertInvalid(tokens(settings), token.substring(0, token.length() - 5) + "AAAAA");
+    }
+
+    @Test
+    void a_token_is_only_for_its_own_tenant() throws Exception {
+        JwtSettings settings = settings("HS256");
+        List<JwtTokens> tenants =
+                Stream.of("", "a1", "b2")
+                        .map(realm -> new JwtTokens(settings, () -> nowMillis, realm))
+                        .toList();
+
+        for (JwtTokens own : tenants) {
+            String token = own.issue(fixture.state(), fixture.account("root"));
+
+            assertThat(own.verify(fixture.state(), token).user()).isEqualTo("root");
+            tenants.stream()
+                    .filter(other -> !other.equals(own))
+                    .forEach(other -> assertInvalid(other, token));
+        }
     }
 
     @Test

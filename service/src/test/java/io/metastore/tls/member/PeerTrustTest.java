@@ -11,35 +11,20 @@ import io.metastore.tls.KeyFiles;
 import io.metastore.tls.TrustSettings;
 import io.metastore.tls.issue.PemFiles;
 import io.netty.buffer.ByteBufAllocator;
-import java.math.BigInteger;
 import java.nio.file.Path;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Date;
 import java.util.List;
 import java.util.Optional;
-import javax.security.auth.x500.X500Principal;
-import org.bouncycastle.asn1.ASN1Encodable;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.misc.MiscObjectIdentifiers;
 import org.bouncycastle.asn1.misc.NetscapeCertType;
 import org.bouncycastle.asn1.x509.BasicConstraints;
-import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +33,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which certificates of other infrastructures pass a handshake, on each side. */
 public final class PeerTrustTest {
-    private static final Duration DAY = Duration.ofDays(1);
 
     @TempDir private Path directory;
 
@@ -98,7 +82,7 @@ public final class PeerTrustTest {
 
         assertAccepted(member().by(authority("second").by(authority("first").by(root))));
         assertAccepted(member().by(namesake));
-        assertAccepted(new Draft("root").hosts("localhost").by(root));
+        assertAccepted(new Draft("root", trusted).hosts("localhost").by(root));
         assertAccepted(alone);
     }
 
@@ -126,13 +110,13 @@ public final class PeerTrustTest {
 
     @Test
     void only_trusted_authorities_issue_certificates() throws Exception {
-        Identity alone = new Draft("alone").bySelf();
+        Identity alone = new Draft("alone", trusted).bySelf();
         Identity forLists =
                 authority("lists")
                         .with(Extension.keyUsage, new KeyUsage(KeyUsage.cRLSign))
                         .bySelf();
         trusted.addAll(List.of(alone.certificate(), forLists.certificate()));
-        Identity alice = new Draft("alice").by(root);
+        Identity alice = new Draft("alice", trusted).by(root);
 
         for (Identity issuer : List.of(authority("root").bySelf(), alice, alone, forLists)) {
             assertRejected(member().by(issuer), "unable to find valid certification path");
@@ -168,7 +152,7 @@ public final class PeerTrustTest {
     })
     void a_server_must_have_the_name_of_the_host(String name, String host, boolean accepted)
             throws Exception {
-        Identity server = new Draft("member").hosts(name).by(root);
+        Identity server = new Draft("member", trusted).hosts(name).by(root);
 
         if (accepted) {
             assertThat(connect(usual, server, host)).isEqualTo("member");
@@ -212,73 +196,11 @@ public final class PeerTrustTest {
     }
 
     private Draft member() throws Exception {
-        return new Draft("member").hosts("localhost");
+        return new Draft("member", trusted).hosts("localhost");
     }
 
     private Draft authority(String name) throws Exception {
-        return new Draft(name).with(Extension.basicConstraints, new BasicConstraints(true));
-    }
-
-    /** A certificate that is not signed yet. */
-    private final class Draft {
-        private final X500Principal subject;
-        private final KeyPair keys;
-        private final List<Extension> extensions = new ArrayList<>();
-        private Instant expiry = Instant.now().plus(DAY);
-
-        Draft(String name) throws Exception {
-            subject = new X500Principal("CN=" + name);
-            var generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(256);
-            keys = generator.generateKeyPair();
-        }
-
-        Draft with(ASN1ObjectIdentifier type, ASN1Encodable value) throws Exception {
-            extensions.add(Extension.create(type, false, value));
-            return this;
-        }
-
-        Draft hosts(String host) throws Exception {
-            int type = host.matches("[\\d.:]+") ? GeneralName.iPAddress : GeneralName.dNSName;
-            return with(
-                    Extension.subjectAlternativeName,
-                    new GeneralNames(new GeneralName(type, host)));
-        }
-
-        Draft only(KeyPurposeId purpose) throws Exception {
-            return with(Extension.extendedKeyUsage, new ExtendedKeyUsage(purpose));
-        }
-
-        Draft expired() {
-            expiry = Instant.now().minus(DAY);
-            return this;
-        }
-
-        Identity bySelf() throws Exception {
-            return new Identity(keys.getPrivate(), List.of(signed(subject, keys.getPrivate())));
-        }
-
-        Identity by(Identity issuer) throws Exception {
-            List<X509Certificate> chain = new ArrayList<>(issuer.chain());
-            chain.removeAll(trusted);
-            chain.add(0, signed(issuer.certificate().getSubjectX500Principal(), issuer.key()));
-            return new Identity(keys.getPrivate(), chain);
-        }
-
-        private X509Certificate signed(X500Principal issuer, PrivateKey key) throws Exception {
-            var builder =
-                    new JcaX509v3CertificateBuilder(
-                            issuer,
-                            BigInteger.valueOf(++serial),
-                            Date.from(expiry.minus(DAY.multipliedBy(2))),
-                            Date.from(expiry),
-                            subject,
-                            keys.getPublic());
-            for (Extension extension : extensions) {
-                builder.addExtension(extension);
-            }
-            var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(key);
-            return new JcaX509CertificateConverter().getCertificate(builder.build(signer));
-        }
+        return new Draft(name, trusted)
+                .with(Extension.basicConstraints, new BasicConstraints(true));
     }
 }

@@ -1,0 +1,207 @@
+package io.metastore.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.SavedAs;
+import io.metastore.cli.command.ToolRunner;
+import io.metastore.cli.flags.Interaction;
+import io.metastore.cli.flags.Terminal;
+import io.metastore.cli.tool.Console;
+import io.metastore.cli.tool.ToolContext;
+import io.metastore.grpc.SoloServer;
+import io.metastore.node.SoloMember;
+import io.metastore.node.Tenant;
+import io.metastore.node.VirtualMember;
+import io.metastore.node.tenancy.TenantService;
+import io.metastore.node.tenancy.TenantTrust;
+import io.metastore.tls.Identity;
+import io.metastore.tls.KeyFiles;
+import io.metastore.tls.PemFile;
+import io.metastore.tls.TrustSettings;
+import io.metastore.tls.issue.PemFiles;
+import io.metastore.tls.member.Certificates;
+import io.metastore.tls.member.Draft;
+import io.metastore.tls.member.TlsSettings;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The commands for tenants, at a member that asks its clients for certificates. */
+class TenantToolsTest {
+    @TempDir static Path files;
+    private static SoloMember member;
+    private static Certificates certificates;
+    private static SoloServer server;
+
+    private record Run(int exitCode, String out, String err) {}
+
+    @BeforeAll
+    static void start() throws Exception {
+        Identity cluster = Draft.authority("cluster").bySelf();
+        var own = new KeyFiles(files.resolve("member.crt"), files.resolve("member.key"));
+        PemFiles.write(own, new Draft("member", List.of()).by(cluster), true);
+        certificates =
+                Certificates.open(
+                        "clients",
+                        TlsSettings.of(own, TrustSettings.in(write("cluster.crt", cluster))));
+        member = new SoloMember();
+        var trust =
+                new TenantTrust(
+                        member.node(), Optional.of(certificates), Optional.empty(), List.of());
+        server = SoloServer.ofTenants(member, new TenantService(member.node(), trust));
+        Files.writeString(files.resolve("empty"), "");
+    }
+
+    private static Path write(String name, Identity authority) throws IOException {
+        return Files.writeString(files.resolve(name), PemFile.text(authority.certificate()));
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+        certificates.close();
+    }
+
+    /** As a script. An @ stands for the directory of the files. */
+    private static Run run(String line) {
+        return run(line, null);
+    }
+
+    /**
+     * @param typed null without a terminal
+     */
+    private static Run run(String line, @Nullable String typed) {
+        var out = new StringWriter();
+        var err = new ByteArrayOutputStream();
+        var errors = new PrintStream(err, true, UTF_8);
+        var terminal =
+                new Terminal(
+                        new ByteArrayInputStream(
+                                Objects.requireNonNullElse(typed, "").getBytes(UTF_8)),
+                        errors,
+                        errors,
+                        Map.of("ETCDCTL_DIAL_TIMEOUT", "120s", "ETCDCTL_COMMAND_TIMEOUT", "120s"),
+                        new Interaction(false, typed != null));
+        var console = new Console(new PrintWriter(out), new PrintWriter(errors, true, UTF_8));
+        List<String> words = new ArrayList<>();
+        Stream.of(line.split(" ")).forEach(word -> words.add(word.replace("@", files + "/")));
+        words.add("--endpoints=" + server.endpoint());
+        int exitCode =
+                new ToolRunner(new ToolContext(console, false, System::nanoTime), terminal)
+                        .run(ToolTable.named("tenant").command(), words);
+        return new Run(exitCode, out.toString(), err.toString(UTF_8));
+    }
+
+    private static @Nullable Tenant tenant(String name) {
+        return member.node().tenants().present().named(name);
+    }
+
+    @Test
+    void a_tenant_is_added_changed_shown_and_listed() {
+        Run added = run("add shop --host Shop.Example.com --open --quota 1GiB --retention 90m");
+        assertThat(added.out()).isEqualTo("Added the tenant shop with a quota of 1GiB.\n");
+        assertThat(added.err())
+                .contains("warning: authentication is off in the tenant \"default\"");
+
+        assertThat(run("set shop --writes-per-second 5").exitCode()).isZero();
+
+        assertThat(run("show shop").out().replaceAll(" +", " "))
+                .contains(
+                        "Host shop.example.com\n",
+                        "--quota 1GiB\n",
+                        "--retention 1h30m\n",
+                        "--writes-per-second 5\n",
+                        "--watchers 10000\n");
+        assertThat(run("list").out()).containsPattern("shop .* shop.example.com .* open to all");
+        assertThat(run("list -w json").out()).contains("\"name\":\"shop\"");
+    }
+
+    @Test
+    void removing_asks_first_and_names_the_size() {
+        assertThat(run("add doomed").exitCode()).isZero();
+        VirtualMember.put(tenant("doomed"), "k", 5_000).join();
+        String size = "1 key, 5.2 kB with the history";
+
+        for (String typed : new String[] {null, "", "\n", "no\n"}) {
+            Run refused = run("remove doomed", typed);
+
+            assertThat(refused.exitCode()).isOne();
+            assertThat(refused.err())
+                    .contains(
+                            size, "nothing was changed", typed == null ? "--yes" : "Go on? [y/N]");
+            assertThat(tenant("doomed")).isNotNull();
+        }
+        assertThat(run("remove doomed", "y\n").out())
+                .isEqualTo("Removed the tenant doomed: " + size + ".\n");
+        assertThat(tenant("doomed")).isNull();
+        assertThat(run("remove doomed --yes").err()).contains("there is no tenant \"doomed\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    add Acme | name: "Acme" must be like a host name
+                    add a+restore | name: "a+restore" must be like a host name
+                    add default | name: "default" is the cluster's own data
+                    add x --open --host https://x.test | --host: "https://x.test" is no host name
+                    add x --open --host localhost | --host: "localhost" is a name of the members
+                    add x --host x.test | needs --authority, --root-password-file or --open
+                    add x --quota lots | --quota: expected a value such as 256MiB, not "lots"
+                    add x --quota= | --quota: expected a value such as 256MiB, not ""
+                    add x --quota 99999999TiB | --quota:
+                    add x --retention 5 | --retention: expected a value such as 1h
+                    add x --retention=-0.5s | --retention: must be between 0 and
+                    add x --retention 9999999999999h | --retention:
+                    add x --watchers 0 | --watchers: must be between 1 and
+                    add x --scan-percent 101 | --scan-percent: must be between 1 and 100, not 101
+                    add x --authority @missing | --authority: cannot read
+                    add x --authority @member.key | member.key contains no certificate
+                    add x --authority @cluster.crt | --authority: "CN=cluster" is an authority of the cluster itself
+                    add x --root-password-file @empty | --root-password-file: the first line of
+                    set x | nothing to change
+                    """)
+    void bad_input_names_its_flag(String line, String error) {
+        Run run = run(line);
+
+        assertThat(run.exitCode()).isPositive();
+        assertThat(run.err()).contains(error);
+        assertThat(tenant("x")).isNull();
+    }
+
+    @Test
+    void an_authority_is_read_however_it_was_saved_and_its_key_stays_at_home() throws Exception {
+        Identity authority = Draft.authority("saved").bySelf();
+        String pem = PemFile.text(authority.certificate());
+        String withKey = Files.readString(files.resolve("member.key")) + pem;
+        assertThat(run("add saved").exitCode()).isZero();
+
+        for (SavedAs form : SavedAs.values()) {
+            Files.write(files.resolve("saved.crt"), form.bytes(withKey));
+
+            assertThat(run("set saved --authority @saved.crt -w json").out())
+                    .contains(pem.replace("\n", "\\n"))
+                    .doesNotContain("PRIVATE");
+        }
+    }
+}
