@@ -2,6 +2,7 @@ package io.metastore.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.api.TenantLimit;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
 import io.metastore.app.config.NodeConfigMapping;
@@ -13,8 +14,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class LimitsPageTest {
     private static final Path PAGE = Path.of("..", "docs", "limits.md");
+    private static final Path TENANTS_PAGE = PAGE.resolveSibling("tenants.md");
     private static final Path SOURCES = Path.of("src/main/java");
     private static final String NODE =
             sources(SOURCES.resolve("io/metastore/node"))
@@ -42,6 +46,34 @@ final class LimitsPageTest {
         String sources = sources(SOURCES);
         assertThat(LimitsPage.metrics())
                 .allSatisfy(metric -> assertThat(sources).contains('"' + metric + '"'));
+    }
+
+    @Test
+    void the_page_on_tenants_has_each_limit_with_its_default() {
+        String page = text(TENANTS_PAGE);
+
+        for (TenantLimit limit : TenantLimit.values()) {
+            long value = limit.defaultValue();
+            String shown =
+                    switch (limit.unit()) {
+                        case COUNT -> Long.toString(value);
+                        case BYTES -> (value >> 20) + "MiB";
+                        case SECONDS -> Duration.ofSeconds(value).toHours() + "h";
+                    };
+            assertThat(page).contains("| `--%s` | %s |".formatted(limit.flag(), shown));
+        }
+    }
+
+    @Test
+    void the_page_on_tenants_has_each_of_their_metrics() {
+        String page = text(TENANTS_PAGE);
+
+        assertThat(
+                        Pattern.compile("\"metastore_tenant_(\\w+)\"")
+                                .matcher(sources(SOURCES.resolve("io/metastore/app/tenants")))
+                                .results())
+                .isNotEmpty()
+                .allSatisfy(metric -> assertThat(page).contains('`' + metric.group(1) + '`'));
     }
 
     static List<String> limits() {
