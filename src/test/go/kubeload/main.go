@@ -17,10 +17,11 @@ import (
 	"go.etcd.io/etcd/client/pkg/v3/transport"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"go.uber.org/zap"
+	"google.golang.org/grpc"
 )
 
 var (
-	endpoints = flag.String("endpoints", "127.0.0.1:2379", "host:port of each member, separated by commas")
+	endpoints = flag.String("endpoints", "127.0.0.1:2379", "host:port of each member, separated by commas; host:port/name for the tenant with that host name")
 	certs     = flag.String("certs", "", "use TLS with ca.crt, client.crt and client.key in this directory")
 	workers   = flag.Int("workers", 100, "writers")
 	objects   = flag.Int("objects", 20000, "keys")
@@ -45,6 +46,8 @@ var (
 
 	turns        = flag.Bool("turns", false, "write at -rate for -duration after each line of input, and print every latency")
 	apiServerURL = flag.String("apiserver", "", "take the turns at this `URL` of a real API server, with admin.crt in -certs")
+	stores       = flag.Bool("stores", false, "in the turns, each endpoint is a store of its own, with -objects from the start")
+	harmful      = flag.String("harm", "", "only `flood, list, delete or compact`, as fast as the limits of a tenant allow")
 )
 
 func main() {
@@ -65,6 +68,10 @@ func main() {
 		fatal(fmt.Errorf("-turns needs a -rate"))
 	case *turns && *apiServerURL != "":
 		writeThroughAPIServer(ctx)
+	case *turns && *stores:
+		updateStoresInTurns(ctx, connect(addresses))
+	case *harmful != "":
+		harm(ctx, connect(addresses)[0])
 	case *turns:
 		updateInTurns(ctx, connect(addresses))
 	case *repeat != "":
@@ -94,7 +101,12 @@ func connect(addresses []string) (clients []*clientv3.Client) {
 		secure = must(files.ClientConfig())
 	}
 	for _, address := range addresses {
-		clients = append(clients, must(clientv3.New(clientv3.Config{Endpoints: []string{address}, TLS: secure, Logger: zap.NewNop()})))
+		address, tenant, _ := strings.Cut(address, "/")
+		config := clientv3.Config{Endpoints: []string{address}, TLS: secure, Logger: zap.NewNop()}
+		if tenant != "" {
+			config.DialOptions = []grpc.DialOption{grpc.WithAuthority(tenant)}
+		}
+		clients = append(clients, must(clientv3.New(config)))
 	}
 	return clients
 }

@@ -42,35 +42,53 @@ func takeTurns(ctx context.Context, write func(ctx context.Context, number int) 
 	}
 }
 
-// updateInTurns is the load of updateObjects. It counts only the time of its turns towards a compaction.
-func updateInTurns(ctx context.Context, clients []*clientv3.Client) {
+// A store takes the load of updateObjects. It counts only the time of its turns towards a compaction.
+type store struct {
+	clients             []*clientv3.Client
+	received, revisions []atomic.Int64
+	old, written        atomic.Int64
+	// The writes from one compaction to the next.
+	between int
+}
+
+func newStore(clients []*clientv3.Client, rate int) *store {
 	text()
+	return &store{clients: clients, received: make([]atomic.Int64, len(clients)), revisions: make([]atomic.Int64, *objects),
+		between: max(1, int(compact.Seconds()*float64(rate)))}
+}
+
+func (s *store) watch(ctx context.Context) {
 	var server apiServer
-	received := make([]atomic.Int64, len(clients))
-	for i, c := range clients {
-		go server.follow(c.Watch(ctx, pods, clientv3.WithPrefix(), clientv3.WithPrevKV()), &received[i])
+	for i, c := range s.clients {
+		go server.follow(c.Watch(ctx, pods, clientv3.WithPrefix(), clientv3.WithPrevKV()), &s.received[i])
 	}
-	revisions := make([]atomic.Int64, *objects)
-	var old, written atomic.Int64
-	between := max(1, int(compact.Seconds()*float64(*rate)))
-	takeTurns(ctx, func(ctx context.Context, number int) error {
-		c, n := clients[number%len(clients)], number%len(revisions)
-		from := rand.Intn(len(text()) - *size)
-		response, err := update(ctx, c, fmt.Sprintf("%sdefault/pod-%d", pods, n), text()[from:from+*size], revisions[n].Load())
-		if err != nil {
-			return err
-		}
-		if !response.Succeeded {
-			return fmt.Errorf("somebody else has written pod-%d; turns need an empty store", n)
-		}
-		revisions[n].Store(response.Header.Revision)
-		written.Add(1)
-		if (number+1)%between == 0 {
-			go compactAt(c, old.Swap(response.Header.Revision))
-		}
-		return nil
-	})
-	awaitEvents(received, int(written.Load()))
+}
+
+func (s *store) write(ctx context.Context, number int) error {
+	c, n := s.clients[number%len(s.clients)], number%len(s.revisions)
+	from := rand.Intn(len(text()) - *size)
+	response, err := update(ctx, c, podKey(n), text()[from:from+*size], s.revisions[n].Load())
+	if err != nil {
+		return err
+	}
+	if !response.Succeeded {
+		return fmt.Errorf("somebody else has written pod-%d; turns need an empty store", n)
+	}
+	s.revisions[n].Store(response.Header.Revision)
+	s.written.Add(1)
+	if (number+1)%s.between == 0 {
+		go compactAt(c, s.old.Swap(response.Header.Revision))
+	}
+	return nil
+}
+
+func podKey(number int) string { return fmt.Sprintf("%sdefault/pod-%d", pods, number) }
+
+func updateInTurns(ctx context.Context, clients []*clientv3.Client) {
+	s := newStore(clients, *rate)
+	s.watch(ctx)
+	takeTurns(ctx, s.write)
+	awaitEvents(s.received, int(s.written.Load()))
 }
 
 func compactAt(c *clientv3.Client, revision int64) {

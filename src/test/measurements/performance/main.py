@@ -4,6 +4,7 @@ Without --size: the speed of three members. Each round starts a cluster of each 
 A round takes three quarters of an hour and 8 GiB of memory. The load is that of a Kubernetes API server.
 With --ordinary: few writes from the start on, also through a real API server. A round takes half an hour.
 With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
+With --tenants: many tenants on one member, beside as many etcd processes, and beside each other. It takes a quarter of an hour.
 The exit code is 1 if a request has failed. A missed goal does not change it.
 """
 
@@ -22,6 +23,7 @@ from pathlib import Path
 import ordinary
 import size
 import speed
+import tenants
 from cluster import Cluster, Setup, Timing, output
 from members import Failure
 from report import Report
@@ -37,7 +39,8 @@ def parser() -> argparse.ArgumentParser:
         f"\n{title}:\n" + "\n".join(f"  {name:12}{text}" for name, text in described.items())
         for title, described in [("parts", speed.PARTS), ("with --more", speed.MORE),
                                  ("parts with --ordinary", ordinary.PARTS),
-                                 ("parts with --size", size.PARTS), ("with --size and --more", size.MORE)])
+                                 ("parts with --size", size.PARTS), ("with --size and --more", size.MORE),
+                                 ("parts with --tenants", tenants.PARTS)])
     made = argparse.ArgumentParser("performance.sh", description=__doc__, epilog=parts,
                                    formatter_class=argparse.RawDescriptionHelpFormatter)
     add = made.add_argument
@@ -48,6 +51,7 @@ def parser() -> argparse.ArgumentParser:
         help="load before the warm figures (110); with --size, each store gets half of it (60)")
     add("--server", type=Path, default=REPOSITORY / "metastore", metavar="LAUNCHER", help="another build of MetaStore")
     add("--ordinary", type=positive, nargs="?", const=ordinary.Day.rate, metavar="RATE", help="writes per second (150)")
+    add("--tenants", action="store_true", help="measure tenants")
     add("--size", type=byte_count, help="bytes of all values, such as 4GB")
     add("--value", type=byte_count, default="4KiB", metavar="SIZE", help="with --size: bytes of a value (4KiB)")
     add("--budget", type=byte_count, default="1GiB", metavar="SIZE", help="with --size: --rocksdb-memory-bytes (1GiB)")
@@ -76,7 +80,7 @@ def byte_count(text: str) -> int:
 
 def choose(options: argparse.Namespace) -> tuple[list[str], set[str]]:
     """The products and the parts to measure."""
-    table = size if options.size else ordinary if options.ordinary else speed
+    table = size if options.size else ordinary if options.ordinary else tenants if options.tenants else speed
     words = set(options.only.split(",")) - {""}
     if unknown := words - {*PRODUCTS, *table.PARTS, *table.MORE}:
         parser().error(f"--only does not know {', '.join(sorted(unknown))}; see --help")
@@ -109,6 +113,7 @@ def smoke(setup: Setup, report: Report) -> None:
     for product, parts in ("etcd", {"warm", "keepalives", "repeated"}), ("memory", plain), ("rocksdb", {"tls"}):
         speed.measure(setup, report, [product], parts)
     ordinary.measure(setup, report, ["etcd", "memory"], set(ordinary.PARTS), ordinary.Day(60, 1, first_turns=3, later_turns=5))
+    tenants.measure(setup, report, ["etcd", "memory"], set(tenants.PARTS), tenants.Scale(3, 20, 200, 1000, 1, 4, 2))
     # A new member must need a snapshot, although the log is short.
     store = size.Store(50_000, 256, budget=2**29, heap=2**29, rounds=1, watchers=200, leases=100, pods=400, lease_seconds=5,
                        flags=("--snapshot-count", "400"))
@@ -132,6 +137,9 @@ def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
     if options.ordinary:
         ordinary.measure(setup, report, products, parts, ordinary.Day(options.ordinary), options.rounds)
         return
+    if options.tenants:
+        tenants.measure(setup, report, products, parts, tenants.Scale())
+        return
     for number in range(options.rounds):
         first = number % len(products)
         report.say(f"round {number + 1} of {options.rounds}")
@@ -145,8 +153,9 @@ def main() -> None:
     timing = Timing(1, 1, 0.5, 1, 0.5, 0, repeats=1) if options.smoke else size.TIMING if options.size else Timing()
     if options.warm_up and not options.smoke:
         timing = dataclasses.replace(timing, warm_up=options.warm_up)
-    name = "smoke" if options.smoke else f"size-{options.size / 1e9:g}GB" if options.size else "ordinary" if options.ordinary else "speed"
-    report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", [*speed.ROWS, *ordinary.ROWS, *size.ROWS])
+    table = next((name for name in ("smoke", "ordinary", "tenants") if getattr(options, name)), "speed")
+    name = f"size-{options.size / 1e9:g}GB" if options.size and not options.smoke else table
+    report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", [*speed.ROWS, *ordinary.ROWS, *size.ROWS, *tenants.ROWS])
     with tempfile.TemporaryDirectory(prefix="metastore-performance.") as scratch:
         setup = Setup(options.server.resolve(), options.etcd, options.load, Path(scratch), timing)
         try:
