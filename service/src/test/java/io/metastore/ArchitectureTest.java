@@ -68,6 +68,8 @@ final class ArchitectureTest {
                     .definedBy("io.metastore.alarm..")
                     .layer("standby")
                     .definedBy("io.metastore.standby..")
+                    .layer("tenant")
+                    .definedBy("io.metastore.tenant..")
                     .layer("level")
                     .definedBy("io.metastore.level..")
                     .layer("auth")
@@ -149,6 +151,9 @@ final class ArchitectureTest {
                             "node", "apply", "backup", "datadir", "migration", "continuous")
                     .whereLayer("standby")
                     .mayOnlyBeAccessedByLayers("node", "apply", "datadir", "copy")
+                    .whereLayer("tenant")
+                    .mayOnlyBeAccessedByLayers(
+                            "app", "grpc", "rest", "node", "apply", "backup", "datadir")
                     .whereLayer("level")
                     .mayOnlyBeAccessedByLayers(
                             "cli", "app", "node", "apply", "member", "datadir", "raft.jraft")
@@ -213,6 +218,7 @@ final class ArchitectureTest {
                             "io.metastore.member..",
                             "io.metastore.alarm..",
                             "io.metastore.standby..",
+                            "io.metastore.tenant..",
                             "io.metastore.level..",
                             "io.metastore.auth..",
                             "io.metastore.verification..",
@@ -423,6 +429,7 @@ final class ArchitectureTest {
                             "io.metastore.member..",
                             "io.metastore.alarm..",
                             "io.metastore.standby..",
+                            "io.metastore.tenant..",
                             "io.metastore.level..",
                             "io.metastore.auth..")
                     .should()

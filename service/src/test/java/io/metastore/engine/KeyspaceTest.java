@@ -16,7 +16,13 @@ class KeyspaceTest {
                         "3 LEASE",
                         "4 AUTH",
                         "5 MEMBER",
-                        "6 META");
+                        "6 META",
+                        "7 TENANT_LATEST",
+                        "8 TENANT_HISTORY",
+                        "9 TENANT_INDEX",
+                        "10 TENANT_LEASE",
+                        "11 TENANT_AUTH",
+                        "12 TENANT_META");
     }
 
     @Test
@@ -25,6 +31,6 @@ class KeyspaceTest {
             assertThat(Keyspace.ofId(keyspace.id())).isEqualTo(keyspace);
         }
         assertThat(Keyspace.ofId(-1)).isNull();
-        assertThat(Keyspace.ofId(7)).isNull();
+        assertThat(Keyspace.ofId(13)).isNull();
     }
 }
