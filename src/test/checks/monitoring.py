@@ -97,8 +97,8 @@ def check(cluster: Cluster, files: Path) -> None:
     context = ssl.create_default_context(cafile=tls["ca_file"])
     context.load_cert_chain(tls["cert_file"], tls["key_file"])
     # A new cluster reaches its level a moment after its start.
-    output([cluster.setup.server, "upgrade", "finish", "--yes", *access])
-    output([cluster.setup.server, "tenant", "add", "acme", *access])
+    for command in ["upgrade", "finish", "--yes"], ["tenant", "add", "acme"]:
+        output([cluster.setup.server, *command, *access, "--dial-timeout", "30s", "--command-timeout", "30s"])
     with (running(backup, cluster.directory / "agent.log", cluster.environment),
           running(scraping, cluster.directory / "prometheus.log", cluster.environment)):
         deadline, left = time.monotonic() + SECONDS_MAX, ["Prometheus does not respond"]
