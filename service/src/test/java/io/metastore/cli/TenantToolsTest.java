@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.SavedAs;
+import io.metastore.api.etcdserverpb.AuthenticateRequest;
 import io.metastore.cli.command.ToolRunner;
 import io.metastore.cli.flags.Interaction;
 import io.metastore.cli.flags.Terminal;
@@ -69,6 +70,7 @@ class TenantToolsTest {
                         member.node(), Optional.of(certificates), Optional.empty(), List.of());
         server = SoloServer.ofTenants(member, new TenantService(member.node(), trust));
         Files.writeString(files.resolve("empty"), "");
+        Files.writeString(files.resolve("spaced"), "secret \r\n");
     }
 
     private static Path write(String name, Identity authority) throws IOException {
@@ -179,6 +181,7 @@ class TenantToolsTest {
                     add x --authority @member.key | member.key contains no certificate
                     add x --authority @cluster.crt | --authority: "CN=cluster" is an authority of the cluster itself
                     add x --root-password-file @empty | --root-password-file: the first line of
+                    add x --root-password-file @spaced | spaced begins or ends with a space
                     set x | nothing to change
                     """)
     void bad_input_names_its_flag(String line, String error) {
@@ -187,6 +190,22 @@ class TenantToolsTest {
         assertThat(run.exitCode()).isPositive();
         assertThat(run.err()).contains(error);
         assertThat(tenant("x")).isNull();
+    }
+
+    @Test
+    void root_signs_in_with_the_password_of_a_file_from_powershell() throws IOException {
+        Files.write(files.resolve("password"), SavedAs.POWERSHELL.bytes("sécret word\n"));
+
+        assertThat(run("add locked --host locked.test --root-password-file @password").exitCode())
+                .isZero();
+
+        Tenant tenant = tenant("locked");
+        var request = AuthenticateRequest.newBuilder().setName("root").setPassword("sécret word");
+        var response =
+                tenant.authentication()
+                        .signIn()
+                        .authenticate(request.build(), VirtualMember.client(tenant));
+        assertThat(response.toCompletableFuture().join().getToken()).isNotEmpty();
     }
 
     @Test

@@ -150,11 +150,16 @@ final class TenantFlags {
             return "";
         }
         try (UserText text = UserText.open(file)) {
-            String password =
-                    Objects.requireNonNullElse(text.readLine(), "").replaceFirst("\r$", "");
-            if (password.isEmpty()) {
+            String password = Objects.requireNonNullElse(text.readLine(), "");
+            if (password.isBlank()) {
                 throw new ToolUsageException(
                         "--%s: the first line of %s has no password".formatted(flag, file));
+            }
+            // Nobody sees it, and "echo secret > file" writes one on Windows.
+            if (!password.equals(password.strip())) {
+                throw new ToolUsageException(
+                        "--%s: the password in %s begins or ends with a space; remove it"
+                                .formatted(flag, file));
             }
             return password;
         } catch (IOException e) {
