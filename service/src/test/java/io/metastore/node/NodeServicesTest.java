@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 final class NodeServicesTest {
     private static final Caller CALLER = Caller.ofMember(Runnable::run);
 
+    private static final Set<String> NOT_OF_DEFAULT = Set.of("counts", "refusals");
     private static SoloMember member;
 
     @BeforeAll
@@ -67,7 +68,9 @@ final class NodeServicesTest {
         List<Object> services = new ArrayList<>();
         for (Object owner : List.of(node.services(), node.tenant())) {
             for (Method method : owner.getClass().getDeclaredMethods()) {
-                if (Modifier.isPublic(method.getModifiers()) && method.getParameterCount() == 0) {
+                if (Modifier.isPublic(method.getModifiers())
+                        && method.getParameterCount() == 0
+                        && !NOT_OF_DEFAULT.contains(method.getName())) {
                     services.add(method.invoke(owner));
                 }
             }

@@ -7,6 +7,8 @@ import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.SoloMember;
 import io.metastore.node.kv.AmpleMemory;
+import io.metastore.node.tenancy.TenantService;
+import io.metastore.node.tenancy.TenantTrust;
 import io.metastore.rest.routing.BrowserRules;
 import io.metastore.rest.routing.RestHandler;
 import io.metastore.rest.routing.RestSettings;
@@ -20,6 +22,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -147,5 +150,11 @@ public final class RestFixture implements BeforeAllCallback, AfterAllCallback {
                     .write((head + "\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         }
+    }
+
+    /** That of a member without TLS. */
+    public static TenantService tenants(Node node) {
+        return new TenantService(
+                node, new TenantTrust(node, Optional.empty(), Optional.empty(), List.of()));
     }
 }

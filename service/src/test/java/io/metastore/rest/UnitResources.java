@@ -3,6 +3,7 @@ package io.metastore.rest;
 import io.metastore.app.reload.FlagSettings;
 import io.metastore.node.Node;
 import io.metastore.node.settings.SettingsService;
+import io.metastore.node.tenancy.TenantService;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.Handover;
 import io.metastore.rest.resource.Resources;
@@ -93,7 +94,14 @@ final class UnitResources {
                             var constructor = Class.forName(name).getConstructors()[0];
                             return constructor.newInstance(
                                     Stream.of(constructor.getParameterTypes())
-                                            .map(type -> type == Node.class ? node : settings)
+                                            .map(
+                                                    type ->
+                                                            type == Node.class
+                                                                    ? node
+                                                                    : type == TenantService.class
+                                                                            ? RestFixture.tenants(
+                                                                                    node)
+                                                                            : settings)
                                             .toArray());
                         } catch (ReflectiveOperationException e) {
                             throw new IllegalStateException(e);

@@ -42,7 +42,7 @@ public final class TenantResource {
     @Schema(
             requiredProperties = "name",
             examples =
-                    "{\"name\": \"acme\", \"hosts\": [\"acme.store.example.com\"], \"rootPassword\": \"secret\", \"limits\": {\"quotaBytes\": 1000000}}")
+                    "{\"name\": \"app\", \"hosts\": [\"app.store.example.com\"], \"rootPassword\": \"secret\", \"limits\": {\"quotaBytes\": 1000000}}")
     public record NewTenant(
             String name,
             List<String> hosts,
@@ -150,7 +150,7 @@ public final class TenantResource {
             name = "confirm",
             in = QUERY,
             description = "The name once more. Without it, the problem tells the size.",
-            example = "acme")
+            example = "app")
     public Uni<TenantResult> removeTenant(@PathParam("name") String name, @Context Call call) {
         if (name.equals(call.parameters().text("confirm"))) {
             return result(

@@ -51,6 +51,7 @@ final class CallTwinsTest {
             new WatchTwins(twins).compare();
             new LeaseTwins(twins).compare();
             new ClusterTwins(twins).compare();
+            new TenantTwins(twins).compare();
             new AccessTwins(twins).compare();
             called = twins.called();
         }
