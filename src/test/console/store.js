@@ -9,13 +9,15 @@ const TRIES = 5;
 
 /** Keys and values are text. All calls throw if the member refuses. */
 export class Store {
-  constructor(url) {
+  /** @param {string} url @param {object} [headers] for every request */
+  constructor(url, headers = {}) {
     this.url = url;
+    this.headers = headers;
   }
 
   async #send(path, options) {
     for (let tries = 1; ; tries++) {
-      const response = await fetch(this.url + path, options);
+      const response = await fetch(this.url + path, {...options, headers: {...this.headers, ...options?.headers}});
       if (response.ok) return response;
       const reason = await response.text();
       if (tries === TRIES || !BUSY.includes(response.status)) {
@@ -32,7 +34,7 @@ export class Store {
 
   /** @returns {Promise<string|null>} */
   async get(key) {
-    const response = await fetch(`${this.url}/kv?key64=${base64(key)}`);
+    const response = await fetch(`${this.url}/kv?key64=${base64(key)}`, {headers: this.headers});
     return response.status === 404 ? null : response.text();
   }
 

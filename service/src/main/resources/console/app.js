@@ -3,11 +3,13 @@ import {Problem} from './api/client.js';
 import {startLooking} from './api/health.js';
 import {loadSession} from './api/sign-in.js';
 import {useStore} from './api/store.js';
+import {useTenant} from './api/tenant.js';
 import {t} from './i18n/text.js';
 import {Frame} from './parts/frame.js';
 import {applyPreferences, preferences} from './parts/preferences.js';
 import {ProblemNotice} from './parts/problem-notice.js';
 import {useResource} from './parts/state.js';
+import {NoTenant, NotInTenant, useObstacle} from './parts/tenant.js';
 import {escaped} from './parts/unseen.js';
 import {read} from './routes.js';
 
@@ -23,7 +25,6 @@ function useRoute() {
       const Page = await load(page).then(module => module.default, () => NotLoaded);
       if (hash !== location.hash) return;
       setRoute({page, params, Page, id: page.main ? hash : page.name});
-      document.title = `${t(`page.${page.name}`)} – ${escaped(document.body.dataset.label || 'MetaStore')}`;
     };
     addEventListener('hashchange', open);
     open();
@@ -53,6 +54,13 @@ function App() {
   useStore(preferences);
   const route = useRoute();
   const start = useStart();
+  const tenant = useTenant();
+  const obstacle = useObstacle();
+  useLayoutEffect(() => {
+    if (!route) return;
+    const names = [t(`page.${route.page.name}`), tenant, document.body.dataset.label || 'MetaStore'];
+    document.title = escaped(names.filter(Boolean).join(' – '));
+  }, [route, tenant]);
   // A reader of the screen learns that the page is another one. At once, so that the focus is not taken from a field
   // that the user has reached by then.
   useLayoutEffect(() => {
@@ -60,6 +68,8 @@ function App() {
   }, [route?.id]);
   if (!route) return null;
   const {page, params, Page, id} = route;
+  if (obstacle) return html`<${Frame} page=${page} bare><${NoTenant} obstacle=${obstacle} /><//>`;
+  if (tenant && page.ofCluster) return html`<${Frame} page=${page}><${NotInTenant} page=${page.name} /><//>`;
   return html`<${Frame} page=${page}>
     ${start.problem && !start.data
       ? html`<${ProblemNotice} problem=${start.problem} retry=${start.reload} />`

@@ -2,7 +2,8 @@ import {base64url, fromBase64} from './parts/bytes.js';
 
 /**
  * The pages in the order of the navigation; each is pages/<name>.js. `main` names the parameter that stands in the
- * path: #/key/<base64url>. All others follow a question mark; bytes have a name that ends in 64.
+ * path: #/key/<base64url>. All others follow a question mark; bytes have a name that ends in 64. A tenant has no pages
+ * `ofCluster`.
  */
 export const PAGES = [
   {name: 'overview'},
@@ -12,7 +13,8 @@ export const PAGES = [
   {name: 'changes'},
   {name: 'leases'},
   {name: 'locks'},
-  {name: 'members'},
+  {name: 'members', ofCluster: true},
+  {name: 'tenants', ofCluster: true},
   {name: 'access'},
   {name: 'maintenance'},
 ];

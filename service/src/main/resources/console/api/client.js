@@ -1,5 +1,6 @@
 import {base64url} from '../parts/bytes.js';
 import {Problem, problemOf} from './problem.js';
+import {TENANT_HEADERS, lose, tenantStore} from './tenant.js';
 
 export {Problem};
 
@@ -60,8 +61,10 @@ export function address(path, query = {}) {
  * @param {{method?: string, query?: object, body?: any, headers?: object, signal?: AbortSignal}} [options]
  */
 export async function send(path, {method = 'GET', query, body, headers, signal} = {}) {
+  // Another tenant may have the name by now.
+  if (tenantStore.value.ended && path !== 'api/v1/session') throw new Problem({code: 'TENANT_NOT_FOUND'});
   const write = method !== 'GET';
-  const sent = {'Metastore-Console': '1', ...headers};
+  const sent = {'Metastore-Console': '1', ...TENANT_HEADERS, ...headers};
   if (body !== undefined) sent['Content-Type'] = 'application/json';
   let response;
   try {
@@ -73,7 +76,9 @@ export async function send(path, {method = 'GET', query, body, headers, signal} 
     throw Problem.unreachable(write);
   }
   if (response.ok) return response;
-  throw await problemOf(response, write);
+  const problem = await problemOf(response, write);
+  if (problem.code === 'TENANT_NOT_FOUND') lose();
+  throw problem;
 }
 
 /** A request that was refused for lack of a session did nothing, so it can be sent again. */

@@ -1,6 +1,7 @@
 import {get, readLocally} from './client.js';
 import {standbyOf} from './standby.js';
 import {Store} from './store.js';
+import {recognize} from './tenant.js';
 
 const INTERVAL_MILLIS = 3_000;
 
@@ -22,6 +23,7 @@ export const troublesOf = member => member.state?.troubles ?? [];
 /** The answer of /api/v1/status, with the members in the order of their names. */
 export async function readStatus(signal) {
   const answer = await get('api/v1/status', {}, {signal});
+  recognize(answer.data);
   answer.data.cluster.members.sort(byName);
   return answer;
 }

@@ -10,6 +10,13 @@ export let language = 'en';
 /** Formatters by their options. It takes much longer to create one than to use it. */
 let formatters = new Map();
 
+let ofTenant = false;
+
+/** From now on, a text such as `top.note.tenant` takes the place of `top.note`. */
+export function speakOfTenant() {
+  ofTenant = true;
+}
+
 export function preferredLanguage() {
   const chosen = localStorage.getItem('metastore.language');
   return chosen in LANGUAGES ? chosen : navigator.language.startsWith('zh') ? 'zh' : 'en';
@@ -36,7 +43,7 @@ export const t = (key, parameters = {}) => pieces(key, parameters).join('');
 /** The same in pieces. Parameters that are objects stay as they are. */
 export function pieces(key, parameters) {
   const form = 'count' in parameters ? `${key}.${plurals.select(parameters.count)}` : key;
-  const text = texts[form] ?? texts[`${key}.other`] ?? texts[key] ?? key;
+  const text = (ofTenant ? texts[`${key}.tenant`] : undefined) ?? texts[form] ?? texts[`${key}.other`] ?? texts[key] ?? key;
   return text.split(/\{(\w+)\}/).map((piece, index) => {
     if (index % 2 === 0) return piece;
     const value = parameters[piece] ?? '';

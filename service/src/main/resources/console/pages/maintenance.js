@@ -11,6 +11,7 @@ import {Alarms} from './maintenance/alarms.js';
 import {Backup} from './maintenance/backup.js';
 import {History} from './maintenance/history.js';
 import {Space} from './maintenance/space.js';
+import {Storage} from './overview/storage.js';
 
 /** What keeps a cluster healthy over the years. */
 export default function Page() {
@@ -25,7 +26,9 @@ export default function Page() {
     <${State} of=${state}>
       ${status => html`
         <${Alarms} status=${status} mayChange=${mayRepair} reload=${state.reload} />
-        <${Space} status=${status} mayChange=${mayRepair} reload=${state.reload} />
+        ${status.tenant
+          ? html`<${Storage} status=${status} brief />`
+          : html`<${Space} status=${status} mayChange=${mayRepair} reload=${state.reload} />`}
         <${History} status=${status} mayChange=${mayChange} reload=${state.reload} />
         <${Backup} mayRead=${session.all} />
         ${session.observes && html`<${ContinuousBackup}>

@@ -3,6 +3,7 @@ import {health} from '../api/health.js';
 import {useEvents, useFigures} from '../api/recent.js';
 import {useSession} from '../api/session.js';
 import {useStore} from '../api/store.js';
+import {entered} from '../api/tenant.js';
 import {t} from '../i18n/text.js';
 import {ContinuousBackup} from '../parts/continuous-backup.js';
 import {State} from '../parts/state.js';
@@ -10,6 +11,7 @@ import {link} from '../routes.js';
 import {Upgrade} from './members/upgrade.js';
 import {Activity} from './overview/activity.js';
 import {Condition} from './overview/condition.js';
+import {EnteredLimits} from './overview/limits.js';
 import {Members} from './overview/members.js';
 import {Storage} from './overview/storage.js';
 import {Timeline} from './overview/timeline.js';
@@ -18,19 +20,28 @@ import {Timeline} from './overview/timeline.js';
 export default function Page() {
   const {status, problem} = useStore(health);
   const session = useSession();
-  const {figures, problem: noFigures} = useFigures();
-  const events = useEvents();
+  const backup = session.observes && !problem && html`<${ContinuousBackup}>
+    <p><a href=${link('maintenance')}>${t('continuous.howTo')}</a></p>
+  <//>`;
   // A member that does not respond at all is reported once, above the page.
   const state = {data: status ?? undefined, problem: status ? null : problem};
   return html`<${State} of=${state}>${data => html`
     <${Condition} status=${data} />
-    <${Upgrade} cluster=${data.cluster} />
-    <${Members} status=${data} events=${events.items} />
-    <${Activity} status=${data} figures=${figures} problem=${!problem && noFigures} />
-    <${Timeline} ...${events} problem=${!problem && events.problem} />
-    ${session.observes && !problem && html`<${ContinuousBackup}>
-      <p><a href=${link('maintenance')}>${t('continuous.howTo')}</a></p>
-    <//>`}
-    <${Storage} status=${data} figures=${figures} />`}
+    ${data.tenant
+      ? html`<${Storage} status=${data} />${entered && !problem && html`<${EnteredLimits} />`}${backup}`
+      : html`<${Cluster} status=${data} problem=${problem} backup=${backup} />`}`}
   <//>`;
+}
+
+/** What a tenant may not ask for. */
+function Cluster({status, problem, backup}) {
+  const {figures, problem: noFigures} = useFigures();
+  const events = useEvents();
+  return html`
+    <${Upgrade} cluster=${status.cluster} />
+    <${Members} status=${status} events=${events.items} />
+    <${Activity} status=${status} figures=${figures} problem=${!problem && noFigures} />
+    <${Timeline} ...${events} problem=${!problem && events.problem} />
+    ${backup}
+    <${Storage} status=${status} figures=${figures} />`;
 }

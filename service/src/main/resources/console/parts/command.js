@@ -1,6 +1,7 @@
 import {html, useState} from '../lib.js';
 import {address} from '../api/client.js';
 import {session} from '../api/session.js';
+import {TENANT_HEADERS, entered} from '../api/tenant.js';
 import {t} from '../i18n/text.js';
 import {textOf, utf8} from './bytes.js';
 import {Button, Copy, Tabs} from './controls.js';
@@ -39,6 +40,7 @@ const thisMember = () => `${location.protocol === 'https:' ? 'https://' : ''}${l
 function tool(name, args, {member = thisMember(), input, output}) {
   const options = [`--endpoints=${member}`];
   if (session.user) options.push(`--user=${session.user}`);
+  if (entered) options.push(`--tenant=${entered}`);
   const files = [input && ` < ${quote(input)}`, output && ` > ${quote(output)}`].filter(Boolean);
   const command = line([name, ...options, ...args]);
   return command && command + files.join('');
@@ -53,7 +55,7 @@ function curl({method = 'GET', path, query, headers = {}, body, file}) {
   if (file) args.push('-T', file);
   else if (method !== 'GET') args.push('-X', method);
   if (session.user) args.push('-u', session.user);
-  Object.entries(headers).forEach(([name, value]) => args.push('-H', `${name}: ${value}`));
+  Object.entries({...TENANT_HEADERS, ...headers}).forEach(([name, value]) => args.push('-H', `${name}: ${value}`));
   if (body !== undefined) {
     args.push('-H', 'Content-Type: application/json');
     args.push('-d', typeof body === 'string' ? body : JSON.stringify(body));
@@ -68,22 +70,23 @@ export const bothTools = (...args) => ({metastore: args, etcdctl: args});
  * A button that shows the same request as a command for a terminal.
  *
  * @param {{commands: {metastore?: any[], etcdctl?: any[], curl?: object, member?: string,
- *   input?: string, output?: string}}} props arguments are text or bytes, never passwords. The member
+ *   input?: string, output?: string}, label?: string}} props arguments are text or bytes, never passwords. The member
  *   is the address of one that has to do it itself; input and output are names of files
  */
-export function AsCommand({commands}) {
+export function AsCommand({commands, label = t('parts.asCommand')}) {
   const [open, setOpen] = useState(false);
   return html`
-    <${Button} kind="quiet" icon="command" onClick=${() => setOpen(true)}>${t('parts.asCommand')}<//>
-    ${open && html`<${Commands} commands=${commands} onClose=${() => setOpen(false)} />`}`;
+    <${Button} kind="quiet" icon="command" onClick=${() => setOpen(true)}>${label}<//>
+    ${open && html`<${Commands} title=${label} commands=${commands} onClose=${() => setOpen(false)} />`}`;
 }
 
-function Commands({commands, onClose}) {
-  const names = ['metastore', 'etcdctl', 'curl'].filter(name => commands[name]);
+function Commands({title, commands, onClose}) {
+  // Etcdctl cannot name a tenant, and would do it in "default".
+  const names = (entered ? ['metastore', 'curl'] : ['metastore', 'etcdctl', 'curl']).filter(name => commands[name]);
   const [name, setName] = useState(names[0]);
   const text = name === 'curl' ? curl(commands.curl) : tool(name, commands[name], commands);
   const tabs = names.map(id => ({id, title: id}));
-  return html`<${Dialog} title=${t('parts.asCommand')} onClose=${onClose} wide>
+  return html`<${Dialog} title=${title} onClose=${onClose} wide>
     <${Tabs} label=${t('parts.asCommand')} tabs=${tabs} value=${name} onChange=${setName} />
     ${text === null
       ? html`<p class="quiet">${t('parts.noCommand')}</p>`

@@ -3,6 +3,7 @@ import {t} from '../i18n/text.js';
 import {Button, Field} from './controls.js';
 import {ProblemNotice} from './problem-notice.js';
 import {look} from './state.js';
+import {WhichTenant} from './tenant.js';
 
 /**
  * Asks or shows something over the page. Escape closes it, and the focus returns to where it was.
@@ -84,6 +85,7 @@ export function Confirm(props) {
       disabled=${!ready}>${action}<//>`;
   return html`<${Dialog} title=${title} onClose=${onClose} footer=${footer} wide=${props.wide}>
     <form id=${form} onSubmit=${confirm}>
+      <${WhichTenant} />
       ${children}
       ${typeToConfirm && html`<${Field} label=${t('parts.typeToConfirm', {text: typeToConfirm})}
         value=${typed} onInput=${setTyped} autofocus />`}

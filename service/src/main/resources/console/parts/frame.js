@@ -1,6 +1,9 @@
 import {html, useEffect, useState} from '../lib.js';
-import {useSession} from '../api/session.js';
+import {health} from '../api/health.js';
+import {sessionStore, useSession} from '../api/session.js';
 import {signOut} from '../api/sign-in.js';
+import {useStore} from '../api/store.js';
+import {entered, inTenant, useTenant} from '../api/tenant.js';
 import {t} from '../i18n/text.js';
 import {PAGES, go, link} from '../routes.js';
 import {ClusterState} from './cluster-state.js';
@@ -12,9 +15,10 @@ import {Preferences} from './preferences.js';
 import {ShortcutHelp, useShortcuts} from './shortcuts.js';
 import {SignIn} from './sign-in.js';
 import {StandbyBar} from './standby-bar.js';
+import {CurrentTenant} from './tenant.js';
 
-/** What surrounds every page. @param {{page: object, children?: any}} props */
-export function Frame({page, children}) {
+/** What surrounds every page. @param {{page: object, bare?: boolean, children?: any}} props `bare` says nothing of the state */
+export function Frame({page, bare, children}) {
   const [help, setHelp] = useState(false);
   const [menu, setMenu] = useState(false);
   useShortcuts({help: () => setHelp(true), jump});
@@ -27,7 +31,8 @@ export function Frame({page, children}) {
         aria-expanded=${menu} onClick=${() => setMenu(!menu)} />
       <a class="brand" href=${link('overview')}><${Logo} /><span>MetaStore</span></a>
       ${label && html`<strong class="label"><${Name} text=${label} /></strong>`}
-      <${ClusterState} />
+      <${CurrentTenant} />
+      ${!bare && html`<${ClusterState} />`}
       <div class="tools">
         <${User} />
         <${Button} kind="quiet" icon="help" label=${t('shortcuts.title')}
@@ -36,8 +41,7 @@ export function Frame({page, children}) {
     </header>
     <${Navigation} page=${page} open=${menu} />
     <main id="content">
-      <${HealthBar} />
-      <${StandbyBar} />
+      ${!bare && html`<${HealthBar} /><${StandbyBar} />`}
       ${children}
     </main>
     ${help && html`<${ShortcutHelp} onClose=${() => setHelp(false)} />`}
@@ -62,9 +66,14 @@ function skip(event) {
 
 function Navigation({page, open}) {
   const current = page.within ?? page.name;
+  const tenant = useTenant();
+  const {status} = useStore(health);
+  // Before the sign-in, the member does not say whether this is a tenant.
+  const unknown = useStore(sessionStore).asking && !status;
+  const pages = PAGES.filter(({within, ofCluster}) => !within && !(ofCluster && (tenant || unknown)));
   return html`<nav class=${open ? 'open' : ''} aria-label=${t('frame.pages')}>
-    ${PAGES.filter(({within}) => !within).map(({name}) => html`
-      <a href=${link(name)} aria-current=${name === current ? 'page' : undefined}>
+    ${pages.map(({name}) => html`
+      <a key=${name} href=${link(name)} aria-current=${name === current ? 'page' : undefined}>
         <${Icon} name=${name} />${t(`page.${name}`)}
       </a>`)}
     <${Preferences} />
@@ -81,7 +90,9 @@ function User() {
   const session = useSession();
   if (!session.known) return null;
   if (!session.user) {
-    return session.all && html`<a class="open-access" href=${link('access')}>${t('frame.openAccess')}</a>`;
+    // The administrator's session is that of "default".
+    const access = entered ? inTenant('', link('access')) : link('access');
+    return session.all && html`<a class="open-access" href=${access}>${t('frame.openAccess')}</a>`;
   }
   return html`<span class="user"><${Name} text=${session.user} /></span>
     <${Button} kind="quiet" onClick=${signOut}>${t('frame.signOut')}<//>`;

@@ -2,6 +2,7 @@ import {html, useState} from '../lib.js';
 import {sessionStore} from '../api/session.js';
 import {signIn} from '../api/sign-in.js';
 import {useStore} from '../api/store.js';
+import {entered} from '../api/tenant.js';
 import {t} from '../i18n/text.js';
 import {Button, Field, Notice} from './controls.js';
 import {Dialog} from './dialog.js';
@@ -33,6 +34,7 @@ function Form({known}) {
   return html`<${Dialog} title=${known ? t('signIn.again') : t('signIn.title')}>
     <form class="sign-in" onSubmit=${submit}>
       ${known && html`<p>${t('signIn.ended')}</p>`}
+      ${entered && html`<p>${t('signIn.administrator', {name: entered})}</p>`}
       <${Field} label=${t('signIn.name')} value=${name} onInput=${setName} required
         name="username" autocomplete="username" autofocus=${!known} />
       <${Field} label=${t('signIn.password')} value=${password} onInput=${setPassword}

@@ -5,8 +5,8 @@ import {html} from '../lib.js';
  *
  * @param {{label: string, rows: object[], rowKey: (row: object) => any,
  *   columns: {title: any, cell: (row: object) => any, numeric?: boolean, wide?: boolean,
- *   grow?: boolean}[], rowClass?: (row: object) => string}} props `wide` columns disappear on
- *   phones, one with `grow` takes the space that is left
+ *   grow?: boolean, sorted?: string}[], rowClass?: (row: object) => string}} props `wide` columns disappear on
+ *   phones, one with `grow` takes the space that is left; `sorted` is ascending or descending
  */
 export function Table({label, rows, rowKey, columns, rowClass}) {
   if (rows.length === 0) return null;
@@ -16,7 +16,7 @@ export function Table({label, rows, rowKey, columns, rowClass}) {
   return html`<div class="table">
     <table aria-label=${label}>
       <thead><tr>${columns.map(column => (column.title
-        ? html`<th scope="col" class=${style(column)}>${column.title}</th>`
+        ? html`<th scope="col" class=${style(column)} aria-sort=${column.sorted}>${column.title}</th>`
         : html`<td class=${style(column)}></td>`))}</tr></thead>
       <tbody>${rows.map(row => html`<tr key=${rowKey?.(row)} class=${rowClass?.(row)}>
         ${columns.map(column => html`<td class=${style(column)}>${column.cell(row)}</td>`)}

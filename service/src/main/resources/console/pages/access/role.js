@@ -1,6 +1,7 @@
 import {html, useState} from '../../lib.js';
 import {del} from '../../api/client.js';
 import {session} from '../../api/session.js';
+import {entered} from '../../api/tenant.js';
 import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Heading, Notice} from '../../parts/controls.js';
@@ -23,7 +24,7 @@ export function RolePage({name, mayChange}) {
     <${Back} />
     <${Heading} title=${html`<${Name} text=${name} />`} note=${t('access.role')}>
       ${role && html`<${AsCommand} commands=${bothTools('role', 'get', ...operands(name))} />`}
-      ${role && mayChange && !(root && session.user !== null) && html`<${Button} kind="danger"
+      ${role && mayChange && !(root && session.user !== null && !entered) && html`<${Button} kind="danger"
         onClick=${() => setDeleting(true)}>${t('access.deleteRole')}<//>`}
     <//>
     <${State} of=${found}>

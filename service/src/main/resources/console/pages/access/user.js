@@ -1,6 +1,7 @@
 import {html, useState} from '../../lib.js';
 import {del, put} from '../../api/client.js';
 import {session} from '../../api/session.js';
+import {entered} from '../../api/tenant.js';
 import {t} from '../../i18n/text.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Field, Heading, Notice} from '../../parts/controls.js';
@@ -22,7 +23,8 @@ export function UserPage({name, mayChange}) {
     found.reload();
   };
   const user = found.data?.user;
-  const root = name === 'root' && session.user !== null;
+  // The administrator's session does not tell whether the tenant has authentication.
+  const root = name === 'root' && session.user !== null && !entered;
   return html`
     <${Back} />
     <${Heading} title=${html`<${Name} text=${name} />`} note=${t('access.user')}>

@@ -1,9 +1,9 @@
 import {html, useMemo, useState} from '../../lib.js';
-import {address} from '../../api/client.js';
 import {bytes, t} from '../../i18n/text.js';
 import {textOf} from '../../parts/bytes.js';
 import {AsCommand, bothTools} from '../../parts/command.js';
 import {Button, Copy, Notice, Tabs} from '../../parts/controls.js';
+import {DownloadLink} from '../../parts/download-link.js';
 import {Icon} from '../../parts/icons.js';
 import {nameText} from '../../parts/key-name.js';
 import {operands} from '../../parts/operands.js';
@@ -40,8 +40,8 @@ export function Value({entry, revision, onEdit}) {
           curl: {path: 'kv/', query: {key: name, revision: revision || undefined}},
         }} />
         ${text !== null && whole && html`<${Copy} text=${text} />`}
-        <a class="button quiet only-icon" href=${address('kv/', {key, revision: revision || undefined}).href}
-          download=${fileName(key)} aria-label=${t('key.download')} title=${t('key.download')}><${Icon} name="download" /></a>
+        <${DownloadLink} class="button quiet only-icon" path="kv/" query=${{key, revision: revision || undefined}}
+          file=${fileName(key)} aria-label=${t('key.download')} title=${t('key.download')}><${Icon} name="download" /><//>
         ${editable && html`<${Button} icon="edit" onClick=${onEdit}>${t('key.edit')}<//>`}
         ${onEdit && !editable && html`<${ReplaceValue} entry=${entry} />`}
       </div>

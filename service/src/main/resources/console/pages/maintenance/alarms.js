@@ -26,7 +26,7 @@ export function Alarms({status, mayChange, reload}) {
       ${kinds.map(kind => {
         const raisedBy = alarms.filter(({alarm}) => alarm === kind).map(({member}) => name(member));
         return html`<${Notice} tone="bad" title=${t(`maintenance.alarm.${kind}`)}>
-          <p>${t('maintenance.raisedBy', {names: raisedBy.join(', ')})}</p>
+          ${!status.tenant && html`<p>${t('maintenance.raisedBy', {names: raisedBy.join(', ')})}</p>`}
           <ol class="steps">${t(`maintenance.steps.${kind}`).split('\n').map(step =>
             html`<li>${step}</li>`)}</ol>
         <//>`;

@@ -51,8 +51,9 @@ export function conditionOf(status) {
       text: sentences(t('overview.almostFull.advice'), historyText(status)), page: 'maintenance',
     };
   }
-  const respond = voters.length === 1
+  const ofMembers = voters.length === 1
     ? t('overview.single') : sentences(t('overview.all', {count: voters.length}), spareText(spare));
+  const respond = status.tenant ? t('tenant.served') : ofMembers;
   const standby = standbyOf(status);
   const tone = standby ? toneOf(standby) : 'info';
   if (tone !== 'info') return {tone, title: t('overview.notFollowing'), text: respond};

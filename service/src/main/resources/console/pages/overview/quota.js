@@ -1,5 +1,5 @@
 /** From here on, the member warns in its log too. */
-const WARNING_PERCENT = 80;
+export const WARNING_PERCENT = 80;
 
 /**
  * How much of the quota the fullest member uses, in percent; 0 while that is no reason to warn. Pure.

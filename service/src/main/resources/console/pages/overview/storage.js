@@ -4,14 +4,17 @@ import {Meter} from '../../parts/controls.js';
 import {link} from '../../routes.js';
 import {percentNearQuota} from './quota.js';
 
-/** How much data there is, and how much more there may be. */
-export function Storage({status, figures}) {
+/** How much data there is, and how much more there may be. `brief` shows only that. */
+export function Storage({status, figures, brief = false}) {
   const {dataBytes, dataBytesInUse, quotaBytes} = status.member;
   const compacted = status.compactRevision;
-  const facts = [
-    [t('overview.keys'), figures?.keys, number],
+  const revisions = [
     [t('overview.revision'), status.revision, number],
     [t('overview.compacted'), compacted > 0 ? compacted : undefined, number],
+  ];
+  const facts = status.tenant ? revisions : [
+    [t('overview.keys'), figures?.keys, number],
+    ...revisions,
     [t('overview.reclaimable'), dataBytes - dataBytesInUse, bytes],
     [t('overview.diskFree'), figures?.diskFreeBytes, bytes],
   ];
@@ -21,10 +24,10 @@ export function Storage({status, figures}) {
     <p class="used"><strong class="figure">${bytes(dataBytes)}</strong>
       ${limited && html`<span class="quiet">${t('overview.ofQuota', {quota: bytes(quotaBytes)})}</span>`}</p>
     ${limited && html`<${Meter} value=${dataBytesInUse} max=${quotaBytes} label=${t('overview.storage')} />`}
-    ${percentNearQuota(status) > 0
+    ${!brief && percentNearQuota(status) > 0
       && html`<p class="warn"><a href=${link('maintenance')}>${t('overview.makeSpace')}</a></p>`}
-    <dl class="storage-facts">${facts.map(([name, value, format]) => html`
+    ${!brief && html`<dl class="storage-facts">${facts.map(([name, value, format]) => html`
       <div><dt>${name}</dt><dd>${value === undefined ? '–' : format(value)}</dd></div>`)}
-    </dl>
+    </dl>`}
   </section>`;
 }

@@ -1,5 +1,6 @@
 import {html, useEffect, useRef, useState} from '../../lib.js';
 import {get} from '../../api/client.js';
+import {useTenant} from '../../api/tenant.js';
 import {bytes, number, sentences, t} from '../../i18n/text.js';
 import {fromEntry} from '../../parts/bytes.js';
 import {AsCommand} from '../../parts/command.js';
@@ -88,6 +89,7 @@ export function Traffic({view}) {
 /** @param {{top: Top, view: View}} props */
 function Lists({top, view}) {
   const {total, cut = []} = top;
+  const tenant = useTenant();
   /** @param {string[]} lists */
   const more = (...lists) => lists.some(list => cut.includes(list)) && html`<${More} view=${view} />`;
   const missing = top.members.filter(({state}) => state !== 'counted');
@@ -101,8 +103,9 @@ function Lists({top, view}) {
   };
   return html`
     ${missing.length > 0 && html`<${Notice} tone="warn" title=${t('top.incomplete')}>
-      <p>${sentences(...missing.map(member => t(`top.member.${member.state}`, {name: memberText(member)})))}</p><//>`}
-    <${Members} members=${top.members} />
+      ${!tenant && html`<p>${sentences(...missing.map(member =>
+        t(`top.member.${member.state}`, {name: memberText(member)})))}</p>`}<//>`}
+    ${!tenant && html`<${Members} members=${top.members} />`}
     ${total.requests + total.bytes + total.events === 0
       ? html`<${Empty} title=${t('top.idle')}><p class="quiet">${t('top.idleHint')}</p><//>`
       : html`

@@ -108,7 +108,11 @@ final class ConsoleTextsTest {
         List<Pattern> templates =
                 TEMPLATE.matcher(sources).results().map(ConsoleTextsTest::pattern).toList();
 
-        assertThat(texts("en").keySet())
+        // The variant for tenants is used wherever the usual text is, which must exist.
+        Set<String> keys = texts("en").keySet();
+        List<String> usual = keys.stream().map(key -> key.replaceFirst("\\.tenant$", "")).toList();
+        assertThat(usual)
+                .isSubsetOf(keys)
                 .allMatch(
                         key ->
                                 named.contains(key)

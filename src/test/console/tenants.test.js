@@ -1,0 +1,117 @@
+import assert from 'node:assert/strict';
+import {execFile} from 'node:child_process';
+import {readFile} from 'node:fs/promises';
+import {promisify} from 'node:util';
+import {answer, checkAccessibility, envelope, keyPath, openConsole, sharedMember, test} from './harness.js';
+import {Store} from './store.js';
+
+/** Adds a tenant to the shared member until the test ends. */
+async function addTenant(t, name, settings = {}) {
+  const {url} = await sharedMember();
+  const {data} = await new Store(url).post('/api/v1/tenants', {name, limits: {quotaBytes: 1 << 20}, ...settings});
+  const remove = () => fetch(`${url}/api/v1/tenants/${name}?confirm=${name}`, {method: 'DELETE'});
+  t.after(remove);
+  return {json: data.tenant, store: new Store(url, {'Metastore-Tenant': name}), remove};
+}
+
+const pagesOf = page => page.getByRole('navigation', {name: 'Pages'}).getByRole('link').allTextContents();
+
+test('among a thousand tenants, alarms come first, and any other is found', async t => {
+  const {page, open} = await openConsole(t);
+  const {json} = await addTenant(t, 'model');
+  const items = Array.from({length: 1000}, (_, at) => ({...json, name: `t${at}`, sizeBytes: at}));
+  Object.assign(items[700], {alarms: ['NOSPACE'], hosts: ['shop.example.com'], authorityNames: ['CN=<img src=x>']});
+  await answer(page, /\/api\/v1\/tenants$/, 200, envelope({items, missing: ['m3']}));
+  await open('tenants');
+  const first = name => page.locator('tbody tr').first().getByRole('link', {name, exact: true});
+  await first('t700').waitFor();
+  await page.getByText('1 tenant has an alarm.').waitFor();
+  await page.getByText('These members have not told theirs: m3').waitFor();
+  assert.equal(await page.locator('tbody tr').count(), 50);
+  await page.getByRole('link', {name: 'Size'}).click();
+  await first('t999').waitFor();
+  await page.getByRole('link', {name: 'Next'}).click();
+  await first('t949').waitFor();
+  await page.getByRole('searchbox').fill('SHOP');
+  await first('t700').click();
+  await page.getByRole('dialog').getByText('CN=<img src=x>').waitFor();
+  assert.equal(await page.getByRole('dialog').locator('tbody tr').count(), Object.keys(json.limits).length);
+  await page.keyboard.press('Escape');
+  await checkAccessibility(page);
+});
+
+test('the administrator works in the tenant that was entered, and in no other', async t => {
+  const {page, store, open} = await openConsole(t);
+  const acme = await addTenant(t, 'acme');
+  await store.put('/tenants/a', 'of default');
+  await acme.store.put('/tenants/a', 'of acme');
+  await open('tenants');
+  await page.getByRole('link', {name: 'Enter acme'}).click();
+  await page.getByRole('heading', {name: 'Load and limits'}).waitFor();
+  await page.evaluate(() => { location.hash = '#/changes?from=1'; });
+  await page.getByText('/tenants/a').waitFor();
+  await acme.store.put('/tenants/watched', 'x');
+  await page.getByText('/tenants/watched').waitFor();
+
+  await page.evaluate(hash => { location.hash = hash; }, keyPath('key', '/tenants/a'));
+  await page.reload();
+  await page.getByRole('banner').getByText('Tenant acme').waitFor();
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByLabel('Download').click()]);
+  assert.equal(await readFile(await download.path(), 'utf8'), 'of acme');
+  await page.getByRole('button', {name: 'As a command'}).click();
+  const dialog = page.getByRole('dialog');
+  assert.deepEqual(await dialog.getByRole('tab').allTextContents(), ['metastore', 'curl']);
+  assert.match(await dialog.locator('pre').textContent(), / --tenant=acme get /);
+  await dialog.getByRole('tab', {name: 'curl'}).click();
+  assert.equal((await promisify(execFile)('bash', ['-c', await dialog.locator('pre').textContent()])).stdout, 'of acme');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', {name: 'Delete'}).click();
+  await dialog.getByText('In the tenant acme').waitFor();
+  await dialog.getByRole('button', {name: 'Delete'}).click();
+  await dialog.waitFor({state: 'detached'});
+  assert.deepEqual([await acme.store.get('/tenants/a'), await store.get('/tenants/a')], [null, 'of default']);
+
+  await acme.remove();
+  await page.getByRole('heading', {name: 'The tenant acme has been removed'}).waitFor();
+  await page.getByRole('main').getByRole('link', {name: 'Leave the tenant'}).click();
+  await page.getByRole('heading', {name: 'There are no tenants yet'}).waitFor();
+  assert.equal(await page.locator('.current-tenant').count(), 0);
+});
+
+test('a page does not go on in another tenant that has taken the name', async t => {
+  const {page, store, turnTo} = await openConsole(t);
+  const first = await addTenant(t, 'twice');
+  await page.goto(`${store.url}/console/?tenant=twice`);
+  await page.getByRole('heading', {name: 'Healthy'}).waitFor();
+  await page.waitForFunction(() => !document.querySelector('.skeleton'));
+  // The page must not notice the time without a tenant.
+  await page.route('**/api/**', route => route.abort());
+  await turnTo('leases');
+  await page.getByText('This member does not respond.').first().waitFor();
+  await first.remove();
+  await addTenant(t, 'twice');
+  await page.unroute('**/api/**');
+  await turnTo('maintenance');
+  await page.getByRole('heading', {name: 'The tenant twice has been restored or replaced'}).waitFor();
+});
+
+test("a tenant's own users get nothing about the cluster, and no refusals", async t => {
+  // Browsers find every name below localhost on their own machine.
+  const url = (await sharedMember()).url.replace('127.0.0.1', 'shop.localhost');
+  const {page, turnTo} = await openConsole(t, {url});
+  await addTenant(t, 'shop', {hosts: ['shop.localhost'], rootPassword: 'secret'});
+  const refused = [];
+  page.on('response', response => response.status() > 401 && refused.push(response.url()));
+  await page.goto(`${url}/console/#/tenants`);
+  await page.getByLabel('User name').fill('root');
+  await page.getByLabel('Password').fill('secret');
+  await page.getByRole('button', {name: 'Sign in'}).click();
+  await page.getByRole('heading', {name: 'A tenant does not have this page'}).waitFor();
+  assert.deepEqual(await pagesOf(page), ['Overview', 'Load', 'Keys', 'Changes', 'Leases', 'Locks', 'Access', 'Maintenance']);
+  for (const name of ['overview', 'top', 'keys', 'changes', 'leases', 'locks', 'access', 'maintenance']) {
+    await turnTo(name);
+    await page.waitForFunction(() => !document.querySelector('.skeleton, .counting'));
+    assert.doesNotMatch(await page.locator('body').innerText(), /member|defragment|\bm1\b|Leave/i, name);
+  }
+  assert.deepEqual(refused, []);
+});
