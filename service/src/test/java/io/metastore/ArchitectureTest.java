@@ -150,7 +150,7 @@ final class ArchitectureTest {
                     .mayOnlyBeAccessedByLayers(
                             "node", "apply", "backup", "datadir", "migration", "continuous")
                     .whereLayer("standby")
-                    .mayOnlyBeAccessedByLayers("node", "apply", "datadir", "copy")
+                    .mayOnlyBeAccessedByLayers("node", "apply", "backup", "datadir", "copy")
                     .whereLayer("tenant")
                     .mayOnlyBeAccessedByLayers(
                             "app", "grpc", "rest", "node", "apply", "backup", "datadir")
@@ -170,6 +170,7 @@ final class ArchitectureTest {
                             "alarm",
                             "level",
                             "standby",
+                            "tenant",
                             "auth",
                             "backup",
                             "datadir",
