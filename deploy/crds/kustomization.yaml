@@ -3,3 +3,4 @@ kind: Kustomization
 resources:
   - metastorebackups.metastore.io-v1.yml
   - metastoreclusters.metastore.io-v1.yml
+  - metastoretenants.metastore.io-v1.yml

@@ -1251,6 +1251,23 @@ spec:
                   rule: "!has(self.size) || !has(oldSelf.size) || !isQuantity(self.size)\
                     \ || !isQuantity(oldSelf.size) || quantity(self.size).compareTo(quantity(oldSelf.size))\
                     \ >= 0"
+              tenants:
+                description: "Who may ask for a MetaStoreTenant (default: only this\
+                  \ namespace)."
+                properties:
+                  namespaces:
+                    description: "Namespaces that may have tenants besides the cluster's\
+                      \ own, or * for all. The tenants of a namespace that is taken\
+                      \ off the list lose their access, and keep their data."
+                    items:
+                      type: "string"
+                    maxItems: 1024
+                    type: "array"
+                  overcommit:
+                    description: "Whether the quotas of the tenants may add up to\
+                      \ more than that of the cluster (default: false)."
+                    type: "boolean"
+                type: "object"
               tls:
                 description: "Encrypts all connections; {} is enough."
                 properties:

@@ -7,3 +7,4 @@ resources:
   - ../base
   - role.yaml
   - nodes-role.yaml
+  - kamaji-role.yaml

@@ -9,15 +9,19 @@ rules:
     resources: [metastoreclusters]
     verbs: [get, list, watch]
   - apiGroups: [metastore.io]
-    resources: [metastoreclusters/status, metastorebackups/status]
+    resources: [metastoreclusters/status, metastorebackups/status, metastoretenants/status]
     verbs: [patch]
+  # A finalizer keeps a tenant until its access has ended.
+  - apiGroups: [metastore.io]
+    resources: [metastoretenants]
+    verbs: [get, list, watch, patch]
   # Backups that the schedule asks for are made, and forgotten when there are enough.
   - apiGroups: [metastore.io]
     resources: [metastorebackups]
     verbs: [list, watch, create, delete]
   # Owner references that block deletion need this where the API server checks them.
   - apiGroups: [metastore.io]
-    resources: [metastoreclusters/finalizers, metastorebackups/finalizers]
+    resources: [metastoreclusters/finalizers, metastorebackups/finalizers, metastoretenants/finalizers]
     verbs: [update]
   - apiGroups: [apps]
     resources: [statefulsets]

@@ -16,3 +16,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
+            - name: QUARKUS_OPERATOR_SDK_CONTROLLERS_METASTORETENANT_NAMESPACES
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace

@@ -7,3 +7,4 @@ resources:
   - secure.yaml
   - standby.yaml
   - kamaji.yaml
+  - tenants.yaml

@@ -3,7 +3,7 @@
 {{- fail "monitoring needs clusterWide" }}
 {{- end }}
 {{- $base := list "base/service-account" "base/election-role" "base/deployment" "base/disruption-budget" }}
-{{- $files := concat $base (ternary (list "cluster-wide/role" "cluster-wide/nodes-role") (list "one-namespace/role") .Values.clusterWide) }}
+{{- $files := concat $base (ternary (list "cluster-wide/role" "cluster-wide/nodes-role" "cluster-wide/kamaji-role") (list "one-namespace/role") .Values.clusterWide) }}
 {{- if .Values.monitoring }}
 {{- $files = concat $files (list "monitoring/monitors-role" "monitoring/pod-monitor") }}
 {{- end }}

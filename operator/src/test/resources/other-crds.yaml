@@ -1,5 +1,5 @@
-# As much of the definitions of Prometheus' operator and cert-manager as shows that manifests of
-# these kinds are accepted.
+# As much of the definitions of Prometheus' operator, cert-manager and Kamaji as shows that
+# manifests of these kinds are accepted.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -69,3 +69,20 @@ spec:
                   type: object
                   required: [name]
                   properties: {name: {type: string}, kind: {type: string}, group: {type: string}}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: datastores.kamaji.clastix.io
+spec:
+  group: kamaji.clastix.io
+  scope: Cluster
+  names: {kind: DataStore, plural: datastores, singular: datastore}
+  versions:
+    - name: v1alpha1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          x-kubernetes-preserve-unknown-fields: true

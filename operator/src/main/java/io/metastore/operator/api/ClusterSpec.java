@@ -119,10 +119,29 @@ public record ClusterSpec(
                 @Nullable Boolean autoRepair,
         @Default("false")
                 @JsonPropertyDescription("Whether the operator makes no changes to the cluster.")
-                @Nullable Boolean paused) {
+                @Nullable Boolean paused,
+        @JsonPropertyDescription(
+                        "Who may ask for a MetaStoreTenant (default: only this namespace).")
+                @Nullable TenantsSpec tenants) {
 
     /** The default number of members. */
     public static final int REPLICAS = 3;
+
+    /** Has only what the certificates and the backup of a tenant depend on. */
+    public static ClusterSpec ofTenant(
+            @Nullable String image,
+            String quota,
+            @Nullable PodOverrides pod,
+            @Nullable BackupSchedule backup) {
+        var tls = new TlsSpec(null, null);
+        return new ClusterSpec(
+                null, image, null, null, null, quota, null, pod, null, null, null, tls, null,
+                backup, null, null, null, null, null, null);
+    }
+
+    public TenantsSpec tenantsOrDefault() {
+        return tenants == null ? TenantsSpec.DEFAULT : tenants;
+    }
 
     public int replicasOrDefault() {
         return replicas == null ? REPLICAS : replicas;

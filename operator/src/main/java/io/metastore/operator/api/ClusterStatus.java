@@ -42,4 +42,27 @@ public record ClusterStatus(
     public boolean takesWrites() {
         return standby == null || standby.mode() == Mode.Primary;
     }
+
+    /** Has only what is remembered of a continuous backup. */
+    public static ClusterStatus ofBackup(
+            @Nullable ContinuousStatus backup, @Nullable List<Condition> conditions) {
+        return new ClusterStatus(
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                backup,
+                null,
+                null,
+                conditions);
+    }
 }

@@ -48,4 +48,11 @@ public record ContinuousBackup(
     public VerifySpec verifyOrDefault() {
         return verify == null ? VerifySpec.DEFAULT : verify;
     }
+
+    public ContinuousBackup withDefaultDirectory(String name) {
+        return directory == null
+                ? new ContinuousBackup(
+                        interval, baseEvery, keep, name, keySecret, resources, verify)
+                : this;
+    }
 }

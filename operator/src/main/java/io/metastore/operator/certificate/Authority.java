@@ -11,6 +11,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Clock;
 import java.time.Duration;
@@ -35,6 +36,7 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
@@ -89,6 +91,24 @@ public final class Authority {
             return new Authority(signed(builder, keys.getPrivate(), keys.getPrivate()), clock);
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
             throw new IllegalStateException("the authority cannot be created", e);
+        }
+    }
+
+    /**
+     * An authority that somebody else has created. Of a chain, only the first certificate counts.
+     *
+     * @return empty if the certificate or the key is unusable, or they do not belong together
+     */
+    public static Optional<Authority> given(Issued own, Clock clock) {
+        try {
+            var authority = new Authority(new Issued(pem(own.parse()), own.key()), clock);
+            authority.issue("proof", List.of()).parse().verify(own.parse().getPublicKey());
+            return Optional.of(authority);
+        } catch (GeneralSecurityException
+                | IOException
+                | IllegalArgumentException
+                | IllegalStateException unusable) {
+            return Optional.empty();
         }
     }
 
@@ -209,7 +229,8 @@ public final class Authority {
     private static Issued signed(
             X509v3CertificateBuilder builder, PrivateKey issuer, PrivateKey subject)
             throws OperatorCreationException, IOException {
-        var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(issuer);
+        String algorithm = issuer instanceof RSAKey ? "SHA256withRSA" : "SHA256withECDSA";
+        var signer = new JcaContentSignerBuilder(algorithm).build(issuer);
         return new Issued(pem(builder.build(signer)), pem(new JcaPKCS8Generator(subject, null)));
     }
 
@@ -222,7 +243,13 @@ public final class Authority {
 
     private PrivateKey ownKey() throws IOException {
         try (var parser = new PEMParser(new StringReader(own.key()))) {
-            return new JcaPEMKeyConverter().getPrivateKey((PrivateKeyInfo) parser.readObject());
+            for (Object part = parser.readObject(); part != null; part = parser.readObject()) {
+                Object key = part instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : part;
+                if (key instanceof PrivateKeyInfo info) {
+                    return new JcaPEMKeyConverter().getPrivateKey(info);
+                }
+            }
+            throw new IOException("there is no key without a password");
         }
     }
 

@@ -51,6 +51,11 @@ public final class BackupAgents {
     }
 
     public static Deployment deployment(MetaStoreCluster cluster, Images images) {
+        // Unlike a list of the members, the service stays the same when the cluster is scaled.
+        return deployment(cluster, images, Names.of(cluster).clientUrl());
+    }
+
+    public static Deployment deployment(MetaStoreCluster cluster, Images images, String endpoints) {
         BackupSchedule backup = Objects.requireNonNull(cluster.getSpec().backup());
         ContinuousBackup settings = Objects.requireNonNull(backup.continuous());
         Names names = Names.of(cluster);
@@ -59,8 +64,7 @@ public final class BackupAgents {
                         .withKey(settings.keySecret())
                         .asRoot(names);
         List<String> args = new ArrayList<>(List.of("backup", "run", access.address()));
-        // Unlike a list of the members, the service stays the same when the cluster is scaled.
-        args.add("--endpoints=" + names.clientUrl());
+        args.add("--endpoints=" + endpoints);
         args.addAll(Agents.FLAGS);
         args.addAll(ToolJobs.flag("interval", settings.interval()));
         args.addAll(ToolJobs.flag("base-every", settings.baseEvery()));

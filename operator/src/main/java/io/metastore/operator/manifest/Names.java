@@ -71,7 +71,7 @@ public record Names(String namespace, String cluster, boolean tls) {
         return "user." + clientHost();
     }
 
-    String clientUrl() {
+    public String clientUrl() {
         return url(clientHost(), Ports.CLIENT);
     }
 

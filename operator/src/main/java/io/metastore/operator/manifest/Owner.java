@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.metastore.operator.api.MetaStoreCluster;
+import java.util.Optional;
 
 /** Owner references. Kubernetes deletes an object together with its owner. */
 final class Owner {
@@ -16,8 +17,15 @@ final class Owner {
                 .withName(name)
                 .withNamespace(cluster.getMetadata().getNamespace())
                 .withLabels(Names.of(cluster).labels())
-                .withOwnerReferences(reference(cluster))
+                .withOwnerReferences(standsFor(cluster).orElseGet(() -> reference(cluster)))
                 .build();
+    }
+
+    /** See {@link StandIns}. */
+    private static Optional<OwnerReference> standsFor(MetaStoreCluster cluster) {
+        return cluster.getMetadata().getOwnerReferences().stream()
+                .filter(owner -> owner.getUid().equals(cluster.getMetadata().getUid()))
+                .findFirst();
     }
 
     static OwnerReference reference(HasMetadata owner) {

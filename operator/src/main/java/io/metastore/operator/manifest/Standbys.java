@@ -9,6 +9,7 @@ import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.Promotion;
 import io.metastore.operator.api.StandbyBackup;
 import io.metastore.operator.api.StandbySpec;
+import io.metastore.operator.api.TenantsSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,9 @@ public final class Standbys {
         Names names = Names.of(cluster);
         List<String> args = new ArrayList<>(command(names, "follow", "--from=" + spec.from()));
         args.addAll(Agents.FLAGS);
+        if (followsTenants(cluster)) {
+            args.add("--all-tenants");
+        }
         BackupAccess access = BackupAccess.NONE;
         StandbyBackup backup = spec.backup();
         if (backup != null) {
@@ -76,6 +80,12 @@ public final class Standbys {
                     .put(USER_ANNOTATION, user);
         }
         return follower;
+    }
+
+    /** Older programs would exit at the flag. */
+    private static boolean followsTenants(MetaStoreCluster cluster) {
+        Integer level = cluster.getStatus() == null ? null : cluster.getStatus().level();
+        return cluster.getSpec().tenants() != null && level != null && level >= TenantsSpec.LEVEL;
     }
 
     /**

@@ -15,6 +15,9 @@ public final class TlsSecrets {
     public static final String CERTIFICATE = "tls.crt";
     public static final String KEY = "tls.key";
 
+    /** Only in the secrets of tenants. */
+    public static final String ENDPOINTS = "endpoints";
+
     static final String VOLUME = "tls";
     static final String MOUNT = "/etc/metastore/tls";
 
@@ -44,7 +47,7 @@ public final class TlsSecrets {
                 : new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
     }
 
-    private static String encoded(String text) {
+    public static String encoded(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 

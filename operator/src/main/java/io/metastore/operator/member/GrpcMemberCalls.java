@@ -255,7 +255,7 @@ public final class GrpcMemberCalls implements MemberCalls {
         }
     }
 
-    private static <T> T at(MemberAddress address, Function<ManagedChannel, T> call) {
+    static <T> T at(MemberAddress address, Function<ManagedChannel, T> call) {
         var builder = NettyChannelBuilder.forTarget("dns:///" + address.target());
         ClusterTls tls = address.tls();
         ManagedChannel channel =

@@ -31,5 +31,9 @@ record BackupState(
      *
      * @param current the status of the condition: True, False or Unknown
      */
-    record Continuous(ContinuousStatus status, String current, String reason, String message) {}
+    record Continuous(ContinuousStatus status, String current, String reason, String message) {
+        Finding finding() {
+            return new Finding(CONDITION, current, reason, message, current.equals("False"));
+        }
+    }
 }

@@ -110,6 +110,63 @@ public class CertificateKeeper {
         }
     }
 
+    /**
+     * The authority of a tenant's clients.
+     *
+     * @param given the secret that has it; null for one of the operator
+     */
+    Authority authorityOfTenant(MetaStoreCluster standIn, @Nullable String given) {
+        if (given == null) {
+            return authority(standIn);
+        }
+        Secret secret =
+                client.secrets()
+                        .inNamespace(standIn.getMetadata().getNamespace())
+                        .withName(given)
+                        .get();
+        if (secret == null) {
+            throw new TenantObstacle("BadAuthority", "spec.authority: there is no secret " + given);
+        }
+        return Authority.given(issued(secret), clock)
+                .orElseThrow(
+                        () ->
+                                new TenantObstacle(
+                                        "BadAuthority",
+                                        "spec.authority: the secret %s needs the certificate of a CA in tls.crt, and its RSA or ECDSA key in tls.key"
+                                                .formatted(given)));
+    }
+
+    /** Of the cluster, the secret gets only what is public: its authority and its address. */
+    void keepRootOfTenant(MetaStoreCluster standIn, Authority authority, Names cluster) {
+        String name = Names.of(standIn).rootSecret();
+        Secret present = secret(standIn, name);
+        Issued issued =
+                present == null || authority.isOutdated(issued(present), List.of())
+                        ? authority.issue("root", List.of())
+                        : issued(present);
+        String trusted =
+                authority.own().certificate()
+                        + TlsSecrets.text(root(cluster), TlsSecrets.AUTHORITY);
+        Secret wanted = TlsSecrets.of(standIn, name, trusted, issued.certificate(), issued.key());
+        wanted.getData().put(TlsSecrets.ENDPOINTS, TlsSecrets.encoded(cluster.clientUrl()));
+        if (present == null
+                || !present.getData().entrySet().containsAll(wanted.getData().entrySet())) {
+            apply(wanted);
+        }
+    }
+
+    /**
+     * @throws IllegalStateException if there is no such secret
+     */
+    Secret root(Names names) {
+        Secret secret =
+                client.secrets().inNamespace(names.namespace()).withName(names.rootSecret()).get();
+        if (secret == null) {
+            throw new IllegalStateException("secret %s is missing".formatted(names.rootSecret()));
+        }
+        return secret;
+    }
+
     private Authority authority(MetaStoreCluster cluster) {
         Names names = Names.of(cluster);
         Secret present = secret(cluster, names.authoritySecret());
@@ -154,7 +211,7 @@ public class CertificateKeeper {
                 && secret.getMetadata().getOwnerReferences().stream()
                         .noneMatch(owner -> owner.getUid().equals(uid))) {
             throw new IllegalStateException(
-                    "secret %s does not belong to this cluster; delete or rename it"
+                    "secret %s does not belong to this resource; delete or rename it"
                             .formatted(name));
         }
         return secret;

@@ -1,5 +1,9 @@
 package io.metastore.operator.reconcile;
 
+import io.fabric8.kubernetes.api.model.Condition;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A condition without its times.
  *
@@ -22,5 +26,13 @@ record Finding(String type, String status, String reason, String message, boolea
 
     static Finding unknown(String type, String reason, String message) {
         return new Finding(type, "Unknown", reason, message, false);
+    }
+
+    /** Whether it is a warning that these conditions do not have yet. */
+    boolean isNewWarning(@Nullable List<Condition> before) {
+        return warning
+                && Conditions.find(before, type)
+                        .filter(condition -> reason.equals(condition.getReason()))
+                        .isEmpty();
     }
 }

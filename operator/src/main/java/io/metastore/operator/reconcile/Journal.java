@@ -71,12 +71,8 @@ public class Journal {
 
     /** Reports a warning once for each reason. */
     void record(MetaStoreCluster cluster, Finding finding) {
-        boolean said =
-                Optional.ofNullable(cluster.getStatus())
-                        .flatMap(before -> Conditions.find(before.conditions(), finding.type()))
-                        .filter(condition -> finding.reason().equals(condition.getReason()))
-                        .isPresent();
-        if (finding.warning() && !said) {
+        ClusterStatus before = cluster.getStatus();
+        if (finding.isNewWarning(before == null ? null : before.conditions())) {
             events.tell(cluster, finding.reason(), finding.message(), true);
         }
     }

@@ -2,7 +2,9 @@ package io.metastore.operator.reconcile;
 
 import io.metastore.operator.manifest.Images;
 import io.metastore.operator.member.GrpcMemberCalls;
+import io.metastore.operator.member.GrpcTenantCalls;
 import io.metastore.operator.member.MemberCalls;
+import io.metastore.operator.member.TenantCalls;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -27,5 +29,11 @@ public class OperatorProducer {
     @Singleton
     Clock clock() {
         return Clock.systemUTC();
+    }
+
+    @Produces
+    @Singleton
+    TenantCalls tenantCalls() {
+        return new GrpcTenantCalls();
     }
 }

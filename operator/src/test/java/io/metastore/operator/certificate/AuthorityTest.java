@@ -3,16 +3,26 @@ package io.metastore.operator.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.operator.member.ClusterTls;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.math.BigInteger;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Date;
 import java.util.List;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 
 final class AuthorityTest {
@@ -99,5 +109,42 @@ final class AuthorityTest {
 
     private Authority after(Duration time) {
         return new Authority(authority.own(), Clock.offset(NOW, time));
+    }
+
+    @Test
+    void a_given_authority_may_have_an_rsa_key_as_kubeadm_writes_it() throws Exception {
+        Clock now = Clock.systemUTC();
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(2048);
+        KeyPair keys = generator.generateKeyPair();
+        var name = new X500Name("CN=etcd-ca");
+        Date date = Date.from(now.instant());
+        var certificate =
+                new JcaX509v3CertificateBuilder(
+                                name, BigInteger.ONE, date, date, name, keys.getPublic())
+                        .build(
+                                new JcaContentSignerBuilder("SHA256withRSA")
+                                        .build(keys.getPrivate()));
+        String own = pem(certificate);
+        String key = pem(keys.getPrivate());
+        Issued other = Authority.create("other", now).own();
+
+        Authority given =
+                Authority.given(new Issued(own + other.certificate(), key), now).orElseThrow();
+
+        assertThat(key).contains("BEGIN RSA PRIVATE KEY");
+        assertThat(given.own().certificate()).isEqualTo(own);
+        assertThat(given.isOutdated(given.issue("root", List.of()), List.of())).isFalse();
+        assertThat(Authority.given(new Issued(own, other.key()), now)).isEmpty();
+        assertThat(Authority.given(new Issued(own, ""), now)).isEmpty();
+        assertThat(Authority.given(new Issued("", key), now)).isEmpty();
+    }
+
+    private static String pem(Object object) throws IOException {
+        var text = new StringWriter();
+        try (var writer = new JcaPEMWriter(text)) {
+            writer.writeObject(object);
+        }
+        return text.toString();
     }
 }

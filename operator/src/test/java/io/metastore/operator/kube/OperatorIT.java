@@ -80,7 +80,8 @@ final class OperatorIT {
     private static final List<String> ONLY_ASKED =
             List.of(
                     "update metastorebackups/finalizers.metastore.io",
-                    "update metastoreclusters/finalizers.metastore.io");
+                    "update metastoreclusters/finalizers.metastore.io",
+                    "update metastoretenants/finalizers.metastore.io");
 
     @BeforeAll
     static void start() throws Exception {
@@ -817,6 +818,17 @@ final class OperatorIT {
 
     @Test
     @Order(28)
+    void tenants_get_secrets_that_lead_only_to_their_own_keys() throws Exception {
+        var tenants = new TwoTenants(lab);
+
+        tenants.areAddedWhereTheyAreAllowed();
+        tenants.seeOnlyTheirOwnKeys();
+        tenants.areChangedAndBackedUp();
+        tenants.keepTheirDataUnlessToldOtherwise();
+    }
+
+    @Test
+    @Order(29)
     void an_operator_for_one_namespace_begins_a_cluster_of_three_with_a_backup() throws Exception {
         second.kill();
         lab.applyOverlay("one-namespace");
@@ -832,7 +844,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(29)
+    @Order(30)
     void a_cluster_begins_with_a_backup_in_s3() throws Exception {
         lab.create(
                 """
@@ -848,7 +860,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(30)
+    @Order(31)
     void a_continuous_backup_brings_a_deleted_key_back_on_all_members() throws Exception {
         var rewound = new SecureCluster(lab, "rewound");
 
@@ -860,7 +872,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(31)
+    @Order(32)
     void a_cluster_of_the_last_release_is_upgraded_and_then_rejects_that_image() throws Exception {
         assertThat(System.getProperty("e2e.release"))
                 .as("-De2e.release=$(src/test/builders/build.sh release)")
@@ -900,7 +912,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(32)
+    @Order(33)
     void the_operator_was_refused_nothing_and_may_nothing_that_it_does_not_do() throws Exception {
         assertThat(lab.rights().refused()).isEmpty();
         assertThat(lab.rights().unused(lab.admin()))

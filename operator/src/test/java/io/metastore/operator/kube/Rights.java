@@ -66,6 +66,7 @@ final class Rights {
         Set<String> used = requests.stream().flatMap(Rights::needed).collect(Collectors.toSet());
         return Stream.of(
                         "metastore-operator",
+                        "metastore-operator-kamaji",
                         "metastore-operator-monitors",
                         "metastore-operator-nodes")
                 .flatMap(

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.Issuer;
 import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.MetaStoreCluster;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -475,5 +477,26 @@ final class ManifestTest {
         MetaStoreBackup backup = Backups.scheduled(encrypting, "first", Instant.EPOCH, "first.db");
 
         assertThat(backup.getSpec().keySecret()).isEqualTo("backup-key");
+    }
+
+    @Test
+    void a_standby_with_tenants_follows_them_if_its_program_can() {
+        MetaStoreCluster standby =
+                cluster(
+                        "metadata: {name: b, namespace: team}\nspec: {standby: {from: 'http://a:1'}, tenants: {}}");
+        Supplier<List<String>> flags =
+                () ->
+                        Standbys.follower(standby, IMAGES, Set.of(), "")
+                                .getSpec()
+                                .getTemplate()
+                                .getSpec()
+                                .getContainers()
+                                .get(0)
+                                .getArgs();
+
+        standby.setStatus(Serialization.unmarshal("level: 6", ClusterStatus.class));
+        assertThat(flags.get()).doesNotContain("--all-tenants");
+        standby.setStatus(Serialization.unmarshal("level: 7", ClusterStatus.class));
+        assertThat(flags.get()).contains("--all-tenants");
     }
 }

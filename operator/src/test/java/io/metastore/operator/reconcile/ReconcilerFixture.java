@@ -207,8 +207,8 @@ abstract class ReconcilerFixture {
 
     /** The SDK keeps the objects that do not depend on the state; here it has nothing to do. */
     @SuppressWarnings("unchecked")
-    private static Context<MetaStoreCluster> context() {
-        return (Context<MetaStoreCluster>) idle(Context.class);
+    static <R extends HasMetadata> Context<R> context() {
+        return (Context<R>) idle(Context.class);
     }
 
     private static Object idle(Class<?> type) {

@@ -1,0 +1,92 @@
+package io.metastore.operator.member;
+
+import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.ClientCalls;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.tenant.AddTenantRequest;
+import io.metastore.api.tenant.GetTenantRequest;
+import io.metastore.api.tenant.RemoveTenantRequest;
+import io.metastore.api.tenant.SetTenantRequest;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantSettings;
+import io.metastore.api.tenant.TenantsGrpc;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Opens a new connection for each call. Blocks. Any thread. */
+public final class GrpcTenantCalls implements TenantCalls {
+    /** Longer than a member waits for the others, or makes a tenant wait for its rate. */
+    private static final long CALL_SECONDS_MAX = 5;
+
+    @Override
+    public Optional<TenantInfo> get(MemberAddress address, String name) {
+        var request = GetTenantRequest.newBuilder().setName(name).build();
+        try {
+            return Optional.of(
+                    call(address, TenantsGrpc.getGetTenantMethod(), request).getTenant());
+        } catch (MemberCallException e) {
+            if (e.status().getCode() == Status.Code.NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public TenantInfo add(
+            MemberAddress address, String name, TenantSettings settings, boolean overcommit) {
+        var request =
+                AddTenantRequest.newBuilder()
+                        .setName(name)
+                        .setSettings(settings)
+                        .setOvercommit(overcommit);
+        return call(address, TenantsGrpc.getAddTenantMethod(), request.build()).getTenant();
+    }
+
+    @Override
+    public TenantInfo set(
+            MemberAddress address, String name, TenantSettings settings, boolean overcommit) {
+        var request =
+                SetTenantRequest.newBuilder()
+                        .setName(name)
+                        .setSettings(settings)
+                        .setOvercommit(overcommit);
+        return call(address, TenantsGrpc.getSetTenantMethod(), request.build()).getTenant();
+    }
+
+    @Override
+    public void remove(MemberAddress address, TenantInfo tenant) {
+        var request =
+                RemoveTenantRequest.newBuilder()
+                        .setName(tenant.getName())
+                        .setClusterId(tenant.getClusterId());
+        var unused = call(address, TenantsGrpc.getRemoveTenantMethod(), request.build());
+    }
+
+    @Override
+    public long read(MemberAddress address) {
+        var request =
+                RangeRequest.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("health"))
+                        .setCountOnly(true);
+        return call(address, KVGrpc.getRangeMethod(), request.build()).getHeader().getClusterId();
+    }
+
+    private static <Q, A> A call(MemberAddress address, MethodDescriptor<Q, A> method, Q request) {
+        CallOptions options =
+                CallOptions.DEFAULT.withDeadlineAfter(CALL_SECONDS_MAX, TimeUnit.SECONDS);
+        try {
+            return GrpcMemberCalls.at(
+                    address,
+                    channel -> ClientCalls.blockingUnaryCall(channel, method, options, request));
+        } catch (StatusRuntimeException e) {
+            throw new MemberCallException(
+                    String.valueOf(method.getBareMethodName()), address.target(), e);
+        }
+    }
+}
