@@ -126,17 +126,17 @@ public final class VirtualMember {
         return tenant.callers().anonymous(Origin.UNKNOWN, Runnable::run);
     }
 
-    public static CompletableFuture<PutResponse> put(Tenant tenant, String key, int valueBytes) {
+    public static CompletionStage<PutResponse> put(Tenant tenant, String key, int valueBytes) {
         return put(tenant, key, valueBytes, client(tenant));
     }
 
-    public static CompletableFuture<PutResponse> put(
+    public static CompletionStage<PutResponse> put(
             Tenant tenant, String key, int valueBytes, Caller caller) {
         var request =
                 PutRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8(key))
                         .setValue(ByteString.copyFrom(new byte[valueBytes]));
-        return tenant.kv().put(request.build(), caller).toCompletableFuture();
+        return tenant.kv().put(request.build(), caller);
     }
 
     public static CompletionStage<LeaseGrantResponse> grant(Tenant tenant, long id, long seconds) {

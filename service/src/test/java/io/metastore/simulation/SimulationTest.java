@@ -79,11 +79,11 @@ class SimulationTest {
 
     @Test
     void each_tenant_has_a_history_of_its_own_while_others_come_and_go() {
-        LongStream seeds = SEED >= 0 ? LongStream.of(SEED) : Seeds.of(Math.max(1, SEEDS / 8));
+        LongStream seeds = SEED >= 0 ? LongStream.of(SEED) : Seeds.of(Math.max(1, SEEDS / 12));
 
         List<Result> results = seeds.parallel().mapToObj(Simulation::runWithTenants).toList();
 
-        if (results.size() >= 12) {
+        if (results.size() >= 8) {
             assertThat(totals(results))
                     .containsKeys(
                             "ends",

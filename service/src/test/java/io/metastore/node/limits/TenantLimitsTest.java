@@ -204,7 +204,9 @@ class TenantLimitsTest {
         assertThat(burst(10, () -> put(quiet, "k", 1))).containsOnly(0L);
 
         assertThat(member.await(keepAlive).getTTL()).isEqualTo(60);
-        assertThat(puts).filteredOn(put -> !put.isCompletedExceptionally()).hasSize(10);
+        assertThat(puts)
+                .filteredOn(put -> !put.toCompletableFuture().isCompletedExceptionally())
+                .hasSize(10);
         assertThatThrownBy(() -> member.await(puts.get(10)))
                 .hasMessage(EtcdError.TENANT_SHARE.message());
         assertThat(burst(10, () -> put(flooding, "k", 1))).containsOnly(0L);
