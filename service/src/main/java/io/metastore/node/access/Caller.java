@@ -1,6 +1,7 @@
 package io.metastore.node.access;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
@@ -13,6 +14,7 @@ import io.metastore.command.Author;
 import io.metastore.command.Command;
 import io.metastore.engine.LongScanException;
 import io.metastore.mvcc.row.KeyRange;
+import io.metastore.node.runtime.Failures;
 import io.metastore.node.traffic.Activity;
 import io.metastore.node.traffic.Client;
 import io.metastore.node.traffic.Traffic;
@@ -23,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -312,6 +315,22 @@ public final class Caller implements Executor {
     public void count(Activity activity) {
         var client = new Client(principal.user(), origin.host(), origin.address(), origin.api());
         rules.traffic().count(client, activity);
+    }
+
+    /**
+     * Holds a read that is no message to the rates of its tenant.
+     *
+     * @param read tells the size of its result
+     */
+    public <T> CompletionStage<T> pacedRead(Function<LongConsumer, CompletionStage<T>> read) {
+        Pacing pacing = rules.pacing();
+        return Failures.inStage(
+                () ->
+                        pacing.run(
+                                Empty.getDefaultInstance(),
+                                RequestKind.READ,
+                                this,
+                                () -> read.apply(bytes -> pacing.chargeRead(this, bytes))));
     }
 
     private <T> CompletionStage<T> run(

@@ -30,4 +30,7 @@ public interface Pacing {
             RequestKind kind,
             Caller caller,
             Supplier<CompletionStage<T>> operation);
+
+    /** Counts the size of a result that is no message. */
+    default void chargeRead(Caller caller, long bytes) {}
 }

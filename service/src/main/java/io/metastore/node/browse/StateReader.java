@@ -57,7 +57,8 @@ public final class StateReader {
     }
 
     /**
-     * The same for a request that its caller does not count by itself, because it is no message.
+     * The same for a request that its caller does not count and pace by itself, because it is no
+     * message.
      *
      * @param target the keys that it is about; null for none
      */
@@ -66,19 +67,24 @@ public final class StateReader {
             boolean serializable,
             Caller caller,
             BiFunction<ReadTxn, AnswerRoom, T> work) {
-        if (!caller.isMeasured()) {
-            return read(serializable, caller, work);
+        boolean measured = caller.isMeasured();
+        if (measured) {
+            caller.count(Activity.ofRead(target));
         }
-        caller.count(Activity.ofRead(target));
-        return read(
-                serializable,
-                caller,
-                (txn, room) -> {
-                    var shown = new ShownBytes(room);
-                    T result = work.apply(txn, shown);
-                    caller.count(Activity.ofResult(target, shown.bytes));
-                    return result;
-                });
+        return caller.pacedRead(
+                charge ->
+                        read(
+                                serializable,
+                                caller,
+                                (txn, room) -> {
+                                    var shown = new ShownBytes(room);
+                                    T result = work.apply(txn, shown);
+                                    charge.accept(shown.bytes);
+                                    if (measured) {
+                                        caller.count(Activity.ofResult(target, shown.bytes));
+                                    }
+                                    return result;
+                                }));
     }
 
     /** Tells the size of a result from the memory that its parts reserve. */

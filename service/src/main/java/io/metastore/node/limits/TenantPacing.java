@@ -174,6 +174,13 @@ public final class TenantPacing implements Pacing {
         return charged(after(waitNanos, caller, operation), now);
     }
 
+    @Override
+    public void chargeRead(Caller caller, long bytes) {
+        if (!caller.hasEntered()) {
+            readBytes.take(bytes, limits.get().getReadBytesPerSecond());
+        }
+    }
+
     private <T> CompletionStage<T> paced(
             TokenBucket bucket,
             long tokens,

@@ -24,6 +24,7 @@ import io.metastore.node.VirtualMember;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Credentials;
 import io.metastore.node.access.Origin;
+import io.metastore.node.browse.KeyHistoryRequest;
 import io.metastore.node.runtime.Failures;
 import io.metastore.watch.WatchPermission;
 import io.metastore.watch.WatchSink;
@@ -125,6 +126,26 @@ class TenantLimitsTest {
         assertThat(burst(3, () -> get(tenant, administrator))).containsOnly(0L);
         assertThat(burst(3, () -> tenant.leases().keepAlive(keepAlive, client(tenant))))
                 .containsExactly(0L, 0L, 1_000L);
+    }
+
+    @Test
+    void reads_that_have_no_message_count_too() {
+        Tenant tenant = member.add("a", limits -> limits.setReadsPerSecond(1));
+
+        assertThat(
+                        burst(
+                                6,
+                                () ->
+                                        tenant.browsing()
+                                                .history(
+                                                        new KeyHistoryRequest(
+                                                                copyFromUtf8("k"),
+                                                                0,
+                                                                1,
+                                                                true,
+                                                                true),
+                                                        client(tenant))))
+                .containsExactly(0L, 0L, 1_000L, 2_000L, 3_000L, EtcdError.TENANT_READS);
     }
 
     @Test
