@@ -1,5 +1,7 @@
 #!/usr/bin/env bash
 # Two real API servers share a cluster as Kamaji sets them up, and neither can read the keys of the other.
+#
+#   kamaji.sh [--tenant]     with --tenant, Kamaji's authority is that of a tenant
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -7,7 +9,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/../tools/store.sh"
 # shellcheck source=apiserver.sh
 source "$here/apiserver.sh"
-programs=$("$here/../builders/build.sh" kubernetes)
+programs=${KUBE_PROGRAMS:-$("$here/../builders/build.sh" kubernetes)}
 
 store_open
 servers=()
@@ -25,6 +27,16 @@ export ETCDCTL_ENDPOINTS=https://$store_endpoints ETCDCTL_CACERT=$pki/ca.crt ETC
 
 as() { "$store_launcher" --cert "$pki/$1.crt" --key "$pki/$1.key" "${@:2}"; }
 ask() { KUBECACHEDIR=$store_directory/cache "$programs/kubectl" --kubeconfig "$store_directory/$1/kubeconfig" "${@:2}"; }
+
+if [[ ${1:-} == --tenant ]]; then
+    own=$store_directory/tenant
+    "$store_launcher" cert ca --dir "$own" >/dev/null
+    "$store_launcher" cert client root --dir "$own" >/dev/null
+    as root tenant add kamaji --authority "$own/ca.crt"
+    # Kamaji has one file for the authority that it signs with, and for those that it trusts.
+    cat "$pki/ca.crt" >>"$own/ca.crt"
+    pki=$own ETCDCTL_CACERT=$own/ca.crt
+fi
 
 as root batch /dev/stdin >/dev/null <<'END'
 user add root --no-password
@@ -53,4 +65,17 @@ for pair in "one two" "two one"; do
     [[ $(as "$own" get "/$own/namespaces/of-$own" --keys-only) == *"of-$own"* ]] || store_fail "$own lacks its key"
     [[ $(as "$own" get --prefix "/$other/" 2>&1) == *'permission denied'* ]] || store_fail "$own reads the keys of $other"
 done
-echo "two control planes share one cluster"
+
+# How Kamaji checks a store and a control plane, and removes the latter.
+as root batch /dev/stdin >/dev/null <<'END'
+endpoint status
+auth status
+user get two
+role get two
+role delete two
+user delete two
+del --prefix /two/
+END
+[[ -z $(as root get --prefix /two/ --keys-only) ]] || store_fail "two has left keys behind"
+ask one create namespace afterwards >/dev/null
+echo "two control planes share one ${1:+tenant of a }cluster"

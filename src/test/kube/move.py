@@ -77,6 +77,7 @@ class Workload:
         self.api = api
         self.ending = threading.Event()
         self.acknowledged: list[float] = []
+        self.failed: list[object] = []
         # The events that each object must cause, with their revisions where a response has named them.
         self.caused: dict[str, list[tuple[str, int | None]]] = {}
         self.events: list[tuple[str, str, int]] = []
@@ -118,6 +119,7 @@ class Workload:
                 thing = answer.expect(200, 201)
                 self.acknowledged.append(time.monotonic())
                 return None if method == "DELETE" else revision(thing)
+            self.failed.append(answer.body)
             repeated = True
 
     def go_on(self) -> None:
