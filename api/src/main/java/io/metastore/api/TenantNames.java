@@ -1,5 +1,6 @@
 package io.metastore.api;
 
+import java.util.Collection;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,7 +16,17 @@ public final class TenantNames {
     private static final int HOST_CHARS_MAX = 253;
     private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
 
+    private static final int SHOWN_MAX = 20;
+
     private TenantNames() {}
+
+    /** For a message: the first names, and how many more there are. */
+    public static String some(Collection<String> names) {
+        return String.join(", ", names.stream().limit(SHOWN_MAX).toList())
+                + (names.size() > SHOWN_MAX
+                        ? " and %d more".formatted(names.size() - SHOWN_MAX)
+                        : "");
+    }
 
     /** What is wrong with the name of a new tenant; empty if nothing is. */
     public static String problemOfName(String name) {

@@ -1,7 +1,7 @@
 package io.metastore.copy;
 
+import io.metastore.api.TenantNames;
 import io.metastore.api.tenant.TenantInfo;
-import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -9,11 +9,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +31,15 @@ public final class EachTenant implements Health, AutoCloseable {
     /** A tenant that was added so long ago must not go unnoticed. */
     private static final long UNLISTED_MILLIS_MAX = 60_000;
 
-    private static final int NAMES_MAX = 10;
+    /** By default, a member sends two at once for all tenants. A refusal doubles a feed's pause. */
+    private static final int SNAPSHOTS_MAX = 1;
 
     /** The work for one tenant. */
     public interface Job {
         Health status();
+
+        /** Where it takes its snapshots. */
+        Site source();
 
         /**
          * Runs on a thread of its own. If it returns, the work is done for good; if it fails, it
@@ -48,6 +56,12 @@ public final class EachTenant implements Health, AutoCloseable {
         }
     }
 
+    /** Learns which tenants there are, whenever that changes. If it fails, it is told again. */
+    @FunctionalInterface
+    public interface Listener {
+        void tenantsAre(Set<String> names) throws IOException;
+    }
+
     private record Running(Job job, CompletableFuture<?> thread) {}
 
     private final Site cluster;
@@ -55,10 +69,13 @@ public final class EachTenant implements Health, AutoCloseable {
     private final Health own;
     private final AgentLog log;
     private final String metricPrefix;
+    private final Semaphore snapshots = new Semaphore(SNAPSHOTS_MAX, true);
     private final Map<String, Running> jobs = new ConcurrentSkipListMap<>();
     private volatile @Nullable CompletableFuture<?> thread;
     private volatile long listedMillis;
     private volatile boolean listed;
+    private Listener listener = names -> {};
+    private @Nullable Set<String> told;
 
     /**
      * @param own the status of the work for "default"
@@ -69,6 +86,11 @@ public final class EachTenant implements Health, AutoCloseable {
         this.own = own;
         this.log = log;
         this.metricPrefix = metricPrefix;
+    }
+
+    /** Call it before {@link #start} or {@link #warn}. */
+    public void tell(Listener listener) {
+        this.listener = listener;
     }
 
     /**
@@ -87,8 +109,8 @@ public final class EachTenant implements Health, AutoCloseable {
                 tenants -> {
                     if (!tenants.isEmpty() && !warned.getAndSet(true)) {
                         log.log(
-                                "warning: the cluster has %d tenants besides default, and %s"
-                                        .formatted(tenants.size(), consequence));
+                                "warning: the cluster has tenants besides default, and %s: %s"
+                                        .formatted(consequence, TenantNames.some(names(tenants))));
                     }
                 });
     }
@@ -100,18 +122,38 @@ public final class EachTenant implements Health, AutoCloseable {
                         () -> {
                             try (cluster) {
                                 while (true) {
-                                    try {
-                                        receiver.accept(cluster.tenants(brief));
-                                        listedMillis = host.steadyMillis();
-                                        listed = true;
-                                    } catch (ExplainedFailure away) {
-                                        // The work for "default" logs what is wrong with the
-                                        // cluster.
-                                    }
+                                    list(brief, receiver);
                                     host.sleep(listed ? LIST_MILLIS : SOON_MILLIS);
                                 }
                             }
                         });
+    }
+
+    private void list(boolean brief, Consumer<List<TenantInfo>> receiver) {
+        try {
+            List<TenantInfo> tenants = cluster.tenants(brief);
+            receiver.accept(tenants);
+            Set<String> names = names(tenants);
+            if (!names.equals(told)) {
+                listener.tenantsAre(names);
+                told = names;
+            }
+            listedMillis = host.steadyMillis();
+            listed = true;
+        } catch (CancellationException stopped) {
+            throw stopped;
+        } catch (IOException | RuntimeException e) {
+            // Otherwise, the work for "default" logs all that matters.
+            if (own.isReady() && (told == null || !told.isEmpty() || !jobs.isEmpty())) {
+                log.failed("keep track of the tenants", e);
+            }
+        }
+    }
+
+    private static Set<String> names(List<TenantInfo> tenants) {
+        return tenants.stream()
+                .map(TenantInfo::getName)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private void follow(List<TenantInfo> tenants, Function<TenantInfo, Job> creation) {
@@ -122,6 +164,7 @@ public final class EachTenant implements Health, AutoCloseable {
             Running running = jobs.get(name);
             if (running == null || running.thread().isCompletedExceptionally()) {
                 Job job = creation.apply(tenant);
+                job.source().takeTurns(snapshots);
                 jobs.put(name, new Running(job, host.start("tenant", () -> run(name, job))));
             } else if (!running.thread().isDone()) {
                 running.job().seen(tenant);
@@ -145,6 +188,9 @@ public final class EachTenant implements Health, AutoCloseable {
 
     /** Returns when the work for each tenant is done for good. */
     public void awaitAll() {
+        if (!jobs.values().stream().allMatch(EachTenant::isDone)) {
+            log.log("going on for the other tenants");
+        }
         while (!jobs.values().stream().allMatch(EachTenant::isDone)) {
             host.sleep(SOON_MILLIS);
         }
@@ -168,13 +214,8 @@ public final class EachTenant implements Health, AutoCloseable {
     private String obstacle() {
         List<String> behind = behind();
         if (!behind.isEmpty()) {
-            return "behind: %d of %d tenants are not ready: %s%s\n"
-                    .formatted(
-                            behind.size(),
-                            jobs.size(),
-                            String.join(
-                                    ", ", behind.subList(0, Math.min(behind.size(), NAMES_MAX))),
-                            behind.size() > NAMES_MAX ? " and more" : "");
+            return "behind: %d of %d tenants are not ready: %s\n"
+                    .formatted(behind.size(), jobs.size(), TenantNames.some(behind));
         }
         boolean unknown =
                 thread != null
@@ -198,7 +239,7 @@ public final class EachTenant implements Health, AutoCloseable {
 
     @Override
     public String metrics() {
-        return own.metrics()
+        return own.metrics(isReady())
                 + Health.metric(
                         metricPrefix + "tenants",
                         jobs.size(),

@@ -5,6 +5,11 @@ public interface Health {
     /** In the text format of Prometheus. */
     String metrics();
 
+    /** The same for a part of an agent, whose readiness also depends on other parts. */
+    default String metrics(boolean ready) {
+        return metrics();
+    }
+
     boolean isReady();
 
     String readiness();

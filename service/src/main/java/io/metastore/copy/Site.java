@@ -36,7 +36,9 @@ import io.metastore.client.grpc.Failover;
 import io.metastore.text.ExplainedFailure;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,7 @@ public final class Site implements AutoCloseable {
     private final Dialer dialer;
     private final Failover members;
     private boolean acceptsStandby;
+    private @Nullable Semaphore turns;
 
     public Site(Host host, Dialer dialer) {
         this(host, dialer, new Failover(dialer, 0));
@@ -80,6 +83,7 @@ public final class Site implements AutoCloseable {
     public Site another() {
         var other = new Site(host, dialer, members.another());
         other.acceptsStandby = acceptsStandby;
+        other.turns = turns;
 
         return other;
     }
@@ -89,6 +93,31 @@ public final class Site implements AutoCloseable {
         Site other = another();
         other.acceptsStandby = true;
         return other;
+    }
+
+    /** From now on, {@link #inTurn} needs one of these permits. */
+    public void takeTurns(Semaphore shared) {
+        turns = shared;
+    }
+
+    /** Does what a member does for only a few clients at once. */
+    public void inTurn(Runnable work) {
+        Semaphore shared = turns;
+        if (shared == null) {
+            work.run();
+            return;
+        }
+        try {
+            shared.acquire();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CancellationException("the thread was interrupted");
+        }
+        try {
+            work.run();
+        } finally {
+            shared.release();
+        }
     }
 
     /** How many members it knows. */

@@ -133,6 +133,11 @@ public final class AgentStatus implements Health {
 
     @Override
     public String metrics() {
+        return metrics(isReady());
+    }
+
+    @Override
+    public String metrics(boolean ready) {
         SegmentHeader last =
                 isDamaged(newest.getBase()) ? SegmentHeader.getDefaultInstance() : newest;
         return metric(
@@ -159,7 +164,7 @@ public final class AgentStatus implements Health {
                         "interval_seconds",
                         settings.interval().toMillis() / 1e3,
                         "The setting --interval.")
-                + metric("ready", isReady() ? 1 : 0, "1 while /readyz passes.")
+                + metric("ready", ready ? 1 : 0, "1 while /readyz passes.")
                 + metric(
                         "writing",
                         writing ? 1 : 0,

@@ -56,9 +56,12 @@ final class SnapshotJob {
             throws IOException {
         try {
             try {
-                // A member that responds has caught up.
-                var unused = site.ask(KVGrpc.getRangeMethod(), Site.CURRENT);
-                Snapshots.save(site, file);
+                site.inTurn(
+                        () -> {
+                            // A member that responds has caught up.
+                            var unused = site.ask(KVGrpc.getRangeMethod(), Site.CURRENT);
+                            Snapshots.save(site, file);
+                        });
             } catch (StatusRuntimeException e) {
                 throw site.failed(e);
             } finally {

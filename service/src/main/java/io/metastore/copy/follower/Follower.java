@@ -56,6 +56,7 @@ public final class Follower {
     private boolean standsBy;
     private boolean hasReachedSource;
     private int breaks;
+    private String remedy = REMEDY;
 
     /**
      * @param work a private directory for the snapshot and the spool
@@ -68,6 +69,12 @@ public final class Follower {
         this.work = work;
         this.status = status;
         this.log = status.log;
+    }
+
+    /** The target is a tenant, which shares its data directories with others. */
+    public void intoTenant() {
+        remedy =
+                ". The standby keeps what it has. To follow again, remove the tenant there and add it again";
     }
 
     /**
@@ -171,12 +178,12 @@ public final class Follower {
             return "";
         } catch (Epoch.Rejected e) {
             boolean differs = String.valueOf(e.getMessage()).contains("does not follow from");
-            return (differs ? OTHER_HISTORY : "") + e.getMessage() + REMEDY;
+            return (differs ? OTHER_HISTORY : "") + e.getMessage() + remedy;
         } catch (FeedBreak e) {
             return e.otherHistory
-                    ? OTHER_HISTORY + e.getMessage() + REMEDY
+                    ? OTHER_HISTORY + e.getMessage() + remedy
                     : e.getMessage()
-                            + REMEDY
+                            + remedy
                             + ", or name a continuous backup that has the rest with --backup";
         }
     }

@@ -1,5 +1,7 @@
 package io.metastore.cli.tool.snapshot;
 
+import com.google.common.collect.Maps;
+import io.metastore.api.TenantNames;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.tool.BackupFlags;
@@ -10,6 +12,7 @@ import io.metastore.cli.tool.TextTable;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.RestorePoint;
+import io.metastore.continuous.TenantLocations;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
 import io.metastore.text.Times;
@@ -19,8 +22,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Shows what a continuous backup can restore. */
@@ -74,19 +79,25 @@ public final class BackupListCommand {
     }
 
     private static int run(Invocation call) {
+        var options = new LocationOptions(call.arguments());
+        String place = call.arguments().word(0);
         Catalog catalog =
-                new LocationOptions(call.arguments())
-                        .use(
-                                call.arguments().word(0),
-                                (shelf, key) -> Catalog.read(Location.open(shelf, key)));
+                options.use(place, (shelf, key) -> Catalog.read(Location.open(shelf, key)));
+        SortedMap<String, TenantLocations.State> tenants = options.otherTenants(place);
         List<Span> spans = spans(catalog.chapters());
         call.console()
                 .print(
                         switch (Form.of(call.arguments())) {
                             case simple -> lines(spans);
                             case table -> table(spans);
-                            case json -> json(spans, catalog);
+                            case json -> json(spans, catalog, tenants);
                         });
+        if (!tenants.isEmpty() && Form.of(call.arguments()) != Form.json) {
+            call.console()
+                    .error(
+                            "this is the tenant default, and --tenant shows another: "
+                                    + TenantNames.some(tenants.keySet()));
+        }
         catalog.explainedDamage().forEach(call.console()::error);
         return catalog.explainedDamage().isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }
@@ -181,7 +192,8 @@ public final class BackupListCommand {
         return table.toString();
     }
 
-    private static String json(List<Span> spans, Catalog catalog) {
+    private static String json(
+            List<Span> spans, Catalog catalog, Map<String, TenantLocations.State> tenants) {
         List<Object> all = new ArrayList<>();
         for (Span span : spans) {
             Map<String, Object> fields = new LinkedHashMap<>();
@@ -198,7 +210,13 @@ public final class BackupListCommand {
             }
             all.add(fields);
         }
-        return JsonText.line(
-                new TreeMap<>(Map.of("spans", all, "damage", catalog.explainedDamage())));
+        Map<String, Object> summary =
+                new TreeMap<>(Map.of("spans", all, "damage", catalog.explainedDamage()));
+        if (!tenants.isEmpty()) {
+            summary.put(
+                    "tenants",
+                    Maps.transformValues(tenants, state -> state.name().toLowerCase(Locale.ROOT)));
+        }
+        return JsonText.line(summary);
     }
 }

@@ -9,7 +9,9 @@ import io.metastore.cli.tool.ExitCode;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.RestorePoint;
+import io.metastore.continuous.TenantLocations;
 import io.metastore.feed.Base;
+import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Times;
 import java.io.IOException;
 import java.time.ZoneId;
@@ -26,7 +28,7 @@ public final class BackupPruneCommand {
                         "Deletes what a continuous backup does not need for --keep.",
                         BackupPruneCommand::run)
                 .explained(
-                        "The newest base always stays. It works on a full disk, and while an agent runs. Gaps do not count as kept time. "
+                        "The newest base always stays. It works on a full disk, and while an agent runs. Gaps do not count as kept time. Without --tenant, it prunes each tenant too. "
                                 + LocationOptions.DESCRIPTION)
                 .with(
                         Flag.text(
@@ -42,17 +44,30 @@ public final class BackupPruneCommand {
     private static int run(Invocation call) {
         Arguments flags = call.arguments();
         long millis = FlagDuration.of(flags, "keep").toMillis();
-        call.console()
-                .print(
-                        new LocationOptions(flags)
-                                .use(
-                                        flags.word(0),
-                                        (shelf, key) ->
-                                                prune(
-                                                        Location.open(shelf, key),
-                                                        millis,
-                                                        flags.isOn("dry-run"))));
-        return ExitCode.OK;
+        String place = flags.word(0);
+        LocationOptions.Use<String> pruning =
+                (shelf, key) -> prune(Location.open(shelf, key), millis, flags.isOn("dry-run"));
+        var options = new LocationOptions(flags);
+        call.console().print(options.use(place, pruning));
+        int exitCode = ExitCode.OK;
+        for (String tenant : options.otherTenants(place).keySet()) {
+            try {
+                if (options.use(place, (shelf, key) -> TenantLocations.has(shelf, tenant))) {
+                    call.console()
+                            .print(
+                                    "tenant %s: %s"
+                                            .formatted(
+                                                    tenant,
+                                                    options.use(
+                                                            TenantLocations.of(place, tenant),
+                                                            pruning)));
+                }
+            } catch (ExplainedFailure e) {
+                call.console().error("tenant %s: %s".formatted(tenant, e.getMessage()));
+                exitCode = ExitCode.FAILURE;
+            }
+        }
+        return exitCode;
     }
 
     private static String prune(Location opened, long keepMillis, boolean dryRun)

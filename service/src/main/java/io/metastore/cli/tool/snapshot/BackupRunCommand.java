@@ -13,6 +13,7 @@ import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.continuous.Location;
+import io.metastore.continuous.TenantLocations;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.EachTenant;
@@ -109,6 +110,16 @@ public final class BackupRunCommand {
                                             location,
                                             settings,
                                             directory.path());
+                            if (connection.tenant().isEmpty()) {
+                                tenants.tell(
+                                        names ->
+                                                TenantLocations.note(
+                                                        shelf,
+                                                        names,
+                                                        all
+                                                                ? TenantLocations.State.KEPT
+                                                                : TenantLocations.State.OMITTED));
+                            }
                             if (all) {
                                 tenants.start(
                                         true, tenant -> new TenantBackup(shared, tenant.getName()));

@@ -1,5 +1,7 @@
 package io.metastore.cli.tool.snapshot;
 
+import com.google.common.collect.Maps;
+import io.metastore.api.TenantNames;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
@@ -13,9 +15,11 @@ import io.metastore.cli.tool.ToolContext;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.RestorePoint;
+import io.metastore.continuous.TenantLocations;
 import io.metastore.continuous.Verification;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.feed.SegmentHeader;
+import io.metastore.text.ExplainedFailure;
 import io.metastore.text.GoDuration;
 import io.metastore.text.Times;
 import java.io.IOException;
@@ -26,11 +30,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Proves that a continuous backup can be restored. */
 public final class BackupVerifyCommand {
+    private final Invocation call;
+
+    /** Begins each line about the location of a tenant. */
+    private final String label;
+
     private final ToolContext context;
     private final List<Verification.Result> results = new ArrayList<>();
 
@@ -42,7 +53,9 @@ public final class BackupVerifyCommand {
 
     private long ageSeconds;
 
-    private BackupVerifyCommand(Invocation call) {
+    private BackupVerifyCommand(Invocation call, String label) {
+        this.call = call;
+        this.label = label;
         context = call.context();
         flags = call.arguments();
         form = Form.of(flags);
@@ -53,9 +66,9 @@ public final class BackupVerifyCommand {
                         "verify",
                         "<location>",
                         "Proves that a continuous backup can be restored.",
-                        call -> new BackupVerifyCommand(call).run())
+                        call -> new BackupVerifyCommand(call, "").run())
                 .explained(
-                        "It loads each base, replays the changes after it, and compares all keys with the next base. The exit code is 1 if something is wrong. "
+                        "It loads each base, replays the changes after it, and compares all keys with the next base. Without --tenant, it does so for each tenant that the agent backs up. The exit code is 1 if something is wrong. "
                                 + LocationOptions.DESCRIPTION)
                 .with(
                         Flag.text(
@@ -69,26 +82,18 @@ public final class BackupVerifyCommand {
     }
 
     private int run() {
-        Duration allowed = flags.isGiven("max-age") ? FlagDuration.of(flags, "max-age") : null;
-        List<String> problems =
-                new LocationOptions(flags)
-                        .use(
-                                flags.word(0),
-                                (shelf, key) -> verify(Catalog.read(Location.open(shelf, key))));
+        var options = new LocationOptions(flags);
+        String place = flags.word(0);
+        List<String> problems = verify(options, place);
         Map<String, Object> summary = new TreeMap<>(Map.of("problems", problems));
-        String age = "";
+        String age = age();
         if (newest != null) {
             summary.put("newest", newest.toString());
             summary.put("ageSeconds", ageSeconds);
-            age =
-                    "newest point is %s, %s %s"
-                            .formatted(
-                                    Times.show(newest, ZoneId.systemDefault()),
-                                    GoDuration.text(Duration.ofSeconds(Math.abs(ageSeconds))),
-                                    ageSeconds < 0 ? "in the future" : "ago");
-            if (allowed != null && Math.abs(ageSeconds) > allowed.toSeconds()) {
-                problems.add("the %s; --max-age is %s".formatted(age, flags.text("max-age")));
-            }
+        }
+        List<String> tenants = verifyTenants(options, place, problems);
+        if (!tenants.isEmpty()) {
+            summary.put("tenants", tenants);
         }
         var table = new TextTable("base", "revision", "last revision", "compared", "ok");
         List<Object> bases = new ArrayList<>();
@@ -116,6 +121,55 @@ public final class BackupVerifyCommand {
                         });
         problems.forEach(context.console()::error);
         return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
+    }
+
+    /** Empty without a point. */
+    private String age() {
+        return newest == null
+                ? ""
+                : "newest point is %s, %s %s"
+                        .formatted(
+                                Times.show(newest, ZoneId.systemDefault()),
+                                GoDuration.text(Duration.ofSeconds(Math.abs(ageSeconds))),
+                                ageSeconds < 0 ? "in the future" : "ago");
+    }
+
+    /** Returns the tenants that it has looked at, and adds their problems. */
+    private List<String> verifyTenants(
+            LocationOptions options, String place, List<String> problems) {
+        SortedMap<String, TenantLocations.State> tenants = options.otherTenants(place);
+        Set<String> omitted =
+                Maps.filterValues(tenants, TenantLocations.State.OMITTED::equals).keySet();
+        if (!omitted.isEmpty()) {
+            context.console()
+                    .error(
+                            "warning: the agent runs with --no-all-tenants, and leaves out "
+                                    + TenantNames.some(omitted));
+        }
+        List<String> kept =
+                List.copyOf(
+                        Maps.filterValues(tenants, TenantLocations.State.KEPT::equals).keySet());
+        for (String tenant : kept) {
+            var own = new BackupVerifyCommand(call, "tenant %s: ".formatted(tenant));
+            try {
+                own.verify(options, TenantLocations.of(place, tenant))
+                        .forEach(problem -> problems.add(own.label + problem));
+            } catch (ExplainedFailure e) {
+                problems.add(own.label + e.getMessage());
+            }
+        }
+        return kept;
+    }
+
+    /** Returns the problems of one location. */
+    private List<String> verify(LocationOptions options, String place) {
+        Duration allowed = flags.isGiven("max-age") ? FlagDuration.of(flags, "max-age") : null;
+        List<String> problems =
+                options.use(place, (shelf, key) -> verify(Catalog.read(Location.open(shelf, key))));
+        if (newest != null && allowed != null && Math.abs(ageSeconds) > allowed.toSeconds()) {
+            problems.add("the %s; --max-age is %s".formatted(age(), flags.text("max-age")));
+        }
+        return problems;
     }
 
     private List<String> verify(Catalog catalog) throws IOException {
@@ -151,8 +205,9 @@ public final class BackupVerifyCommand {
         if (form == Form.simple && result.problem().isEmpty()) {
             context.console()
                     .print(
-                            "base at revision %d%s: replayed to revision %d\n"
+                            "%sbase at revision %d%s: replayed to revision %d\n"
                                     .formatted(
+                                            label,
                                             result.base().getRevision(),
                                             result.compared()
                                                     ? ", equal to the replay before it"

@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.snapshot;
 
+import io.metastore.api.TenantNames;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolUsageException;
@@ -7,11 +8,14 @@ import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
+import io.metastore.continuous.Shelf;
 import io.metastore.continuous.TenantLocations;
 import io.metastore.datadir.RestoredDirectory;
 import io.metastore.datadir.RestoredState;
 import io.metastore.feed.RevisionJump;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -45,11 +49,7 @@ final class ContinuousRestore {
             throws IOException {
         Catalog catalog = Catalog.read(location);
         RestorePoint point = wanted.find(catalog, context.console());
-        if (TenantLocations.areIn(location.shelf())) {
-            wanted.warn(
-                    "this restores only the tenant default. Once the cluster runs, give each other one to metastore tenant add and metastore tenant restore",
-                    context.console());
-        }
+        warnOfTenants(location.shelf());
         point.lackOfUsers().ifPresent(lack -> wanted.warn(lack, context.console()));
         exactUsers = point.lackOfUsers().isEmpty();
         revision = point.revision();
@@ -73,6 +73,32 @@ final class ContinuousRestore {
                     room -> new Replay(catalog, point, room, shown.watchers()),
                     new RestoreOptions(false, bump),
                     disableAuth);
+        }
+    }
+
+    private void warnOfTenants(Shelf shelf) throws IOException {
+        List<String> kept = new ArrayList<>();
+        List<String> missing = new ArrayList<>();
+        for (Map.Entry<String, TenantLocations.State> tenant :
+                TenantLocations.in(shelf).entrySet()) {
+            boolean removed = tenant.getValue() == TenantLocations.State.REMOVED;
+            if (TenantLocations.has(shelf, tenant.getKey())) {
+                kept.add(tenant.getKey() + (removed ? " (removed)" : ""));
+            } else if (!removed) {
+                missing.add(tenant.getKey());
+            }
+        }
+        if (!kept.isEmpty()) {
+            wanted.warn(
+                    "this restores only the tenant default. Once the cluster runs, give each other one to metastore tenant add and metastore tenant restore: "
+                            + TenantNames.some(kept),
+                    context.console());
+        }
+        if (!missing.isEmpty()) {
+            wanted.warn(
+                    "the cluster had tenants of which this backup has nothing: "
+                            + TenantNames.some(missing),
+                    context.console());
         }
     }
 

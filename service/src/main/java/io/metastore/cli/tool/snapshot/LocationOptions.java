@@ -27,13 +27,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Options for the place of a backup, and for its key. */
 public final class LocationOptions {
     static final String DESCRIPTION = "A location is a directory or s3://bucket/prefix.";
-
-    private static final int NAMES_MAX = 20;
 
     /** The work of a command. */
     @FunctionalInterface
@@ -117,8 +117,17 @@ public final class LocationOptions {
             return location;
         }
         try (Shelf shelf = shelf(location)) {
-            return TenantLocations.areIn(shelf) ? TenantLocations.of(location, tenant) : location;
+            return TenantLocations.in(shelf).isEmpty()
+                    ? location
+                    : TenantLocations.of(location, tenant);
         }
+    }
+
+    /** The tenants that a location knows besides "default". Empty if one tenant is wanted. */
+    SortedMap<String, TenantLocations.State> otherTenants(String location) {
+        return tenant.isEmpty()
+                ? use(location, (shelf, key) -> TenantLocations.in(shelf))
+                : new TreeMap<>();
     }
 
     /** The part of a snapshot that is wanted. It has been closed if this fails. */
@@ -136,12 +145,8 @@ public final class LocationOptions {
         }
         snapshot.close();
         throw new ToolFailure(
-                "the snapshot has no tenant %s, but default, %s%s"
-                        .formatted(
-                                tenant,
-                                String.join(
-                                        ", ", names.subList(0, Math.min(names.size(), NAMES_MAX))),
-                                names.size() > NAMES_MAX ? " and more" : ""));
+                "the snapshot has no tenant %s, but default, %s"
+                        .formatted(tenant, TenantNames.some(names)));
     }
 
     /** Null without {@code --key-file}. */

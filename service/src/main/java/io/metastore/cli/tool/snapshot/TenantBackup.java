@@ -55,10 +55,13 @@ final class TenantBackup implements EachTenant.Job {
     }
 
     @Override
+    public Site source() {
+        return site;
+    }
+
+    @Override
     public void run() throws IOException {
-        try (Shelf shelf = cluster.options().shelf(cluster.location())) {
-            TenantLocations.mark(shelf);
-        }
+
         String location = TenantLocations.of(cluster.location(), tenant);
         Path work = Files.createTempDirectory(cluster.work(), "tenant");
         try (site;

@@ -174,6 +174,7 @@ public final class TenantRestoreCommand {
                     Catalog catalog = Catalog.read(Location.open(shelf, key));
                     RestorePoint found = point.find(catalog, call.console());
                     refuseDefault(found.chapter().getPosition().getClusterId());
+                    refuseEmpty(found);
                     found.lackOfUsers().ifPresent(lack -> point.warn(lack, call.console()));
                     Path file = room.resolve("restored.db");
                     try (var shown = new ReplayProgress(call.context())) {
@@ -182,6 +183,16 @@ public final class TenantRestoreCommand {
                     }
                     return new BaseSteps(file);
                 });
+    }
+
+    /** The agent backs up a tenant within seconds, also one that was added to be restored. */
+    private void refuseEmpty(RestorePoint found) {
+        long timeline = found.chapter().getTimeline();
+        if (!point.areGiven() && found.revision() == 1 && timeline > 1) {
+            throw new ToolFailure(
+                    "the newest point is that of an empty tenant. For the data from before it was added, give --timeline %d; see metastore backup list"
+                            .formatted(timeline - 1));
+        }
     }
 
     /** A location that has never had tenants looks like that of one tenant. */
@@ -238,7 +249,9 @@ public final class TenantRestoreCommand {
                         "the backup does not fit into the quota of the tenant, or beside it into that of the cluster",
                         failure);
             }
-            if (failures.incrementAndGet() > FAILURES_MAX) {
+            // A low rate only makes it slow.
+            if (!reason.equals(EtcdError.TENANT_WRITES.message())
+                    && failures.incrementAndGet() > FAILURES_MAX) {
                 throw failure;
             }
         };

@@ -89,6 +89,9 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                 var follower =
                         new Follower(
                                 sites.source(), sites.target(), opened, directory.path(), status);
+                if (sites.isIntoTenant()) {
+                    follower.intoTenant();
+                }
                 if (!follower.run()) {
                     return BROKEN;
                 }

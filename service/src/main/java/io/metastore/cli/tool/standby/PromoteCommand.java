@@ -94,7 +94,7 @@ final class PromoteCommand {
                     .print(
                             """
                                 %s is the primary, at revision %d. It has the changes of %s up to revision %d.
-                                Keep all clients away from the old primary: it takes writes if it returns. Then see what only it has, with your flags for TLS and users:
+                                Keep all clients away from the old primary: it takes writes if it returns. Then see what only it has, with your flags for %s:
                                   metastore standby lost --from %s --endpoints %s
                                 """
                                     .formatted(
@@ -102,6 +102,9 @@ final class PromoteCommand {
                                             after.getRevision(),
                                             old,
                                             after.getState().getPromotion().getRevision(),
+                                            cluster.tenant().isEmpty()
+                                                    ? "TLS and users"
+                                                    : "TLS, users, --from-tenant and --tenant",
                                             old,
                                             site));
         }

@@ -1,5 +1,7 @@
 package io.metastore.cli.tool.standby;
 
+import io.metastore.api.TenantNames;
+import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.agent.Members;
@@ -7,6 +9,8 @@ import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.connection.MemberDialer;
 import io.metastore.copy.Site;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The cluster that has the data, and the one that copies it.
@@ -27,19 +31,39 @@ record Sites(Site source, Site target, ConnectionOptions from, ConnectionOptions
         return of(from.inTenant(name), to.inTenant(name));
     }
 
+    boolean isIntoTenant() {
+        return !to.tenant().isEmpty() && !to.tenant().equals(TenantNames.DEFAULT);
+    }
+
     /** Says that the tenants of the target stay what they are. */
     static void noteTenants(Site target, ConnectionOptions options, Console console) {
-        long standbys =
-                options.tenant().isEmpty()
-                        ? target.tenants(true).stream()
-                                .filter(tenant -> !tenant.getMode().equals("primary"))
-                                .count()
-                        : 0;
+        int standbys = options.tenant().isEmpty() ? names(target, false).size() : 0;
         if (standbys > 0) {
             console.error(
                     "warning: this concerns only the tenant default. %d other tenants are standbys there; repeat the command for each, with its name (docs/tenants.md)"
                             .formatted(standbys));
         }
+    }
+
+    /** Says that a switch leaves tenants behind that have no standby. */
+    void noteTenantsOfSource(Console console) {
+        if (!(from.tenant() + to.tenant()).isEmpty()) {
+            return;
+        }
+        Set<String> left = new TreeSet<>(names(source, true));
+        names(target, false).forEach(left::remove);
+        if (!left.isEmpty()) {
+            console.error(
+                    "warning: these tenants stay at %s, because they have no standby (see standby follow --all-tenants): %s"
+                            .formatted(source, TenantNames.some(left)));
+        }
+    }
+
+    private static List<String> names(Site cluster, boolean primaries) {
+        return cluster.tenants(true).stream()
+                .filter(tenant -> tenant.getMode().equals("primary") == primaries)
+                .map(TenantInfo::getName)
+                .toList();
     }
 
     private static Sites of(ConnectionOptions from, ConnectionOptions to) {

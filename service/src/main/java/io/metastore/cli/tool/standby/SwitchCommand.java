@@ -174,6 +174,9 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
         }
         describe(sites, standby, stopped ? null : fence);
         Sites.noteTenants(sites.target(), sites.to(), context.console());
+        if (fence instanceof ModeFence) {
+            sites.noteTenantsOfSource(context.console());
+        }
         if (flags.isOn("dry-run")) {
             return ExitCode.OK;
         }

@@ -1,5 +1,7 @@
 package io.metastore.cli.tool.standby;
 
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.api.tenant.TenantInfo;
@@ -49,20 +51,59 @@ final class TenantStandby implements EachTenant.Job {
     }
 
     @Override
+    public Site source() {
+        return sites.source();
+    }
+
+    @Override
     public void run() throws IOException {
         Path room = Files.createTempDirectory(work, "tenant");
         try (sites;
                 var backup = new FollowCommand.OpenedBackup(flags, source.getName())) {
-            if (exists() && sites.target().state().hasPromotion()) {
+            if (exists() && hasTakenOver()) {
+                log.log(sites.target() + " is the primary");
                 return;
             }
             define(source);
-            if (!new Follower(sites.source(), sites.target(), backup, room, status).run()) {
-                throw new ExplainedFailure(
-                        "remove it from the standby with metastore tenant remove, and it is copied again");
-            }
+            follow(new Follower(sites.source(), sites.target(), backup, room, status));
         } finally {
             DirectoryTree.delete(room);
+        }
+    }
+
+    /**
+     * Fails if the tenant of that name is in use, because it must keep its hosts and authorities.
+     */
+    private boolean hasTakenOver() {
+        StandbyStatusResponse status = sites.target().status();
+        StandbyState state = status.getState();
+        if (state.getMode() != StandbyState.Mode.PRIMARY
+                || (state.getEpoch() == 0 && status.getRevision() <= 1)) {
+            return false;
+        }
+        if (!state.hasPromotion() || state.getPrimaryClusterId() != source.getClusterId()) {
+            throw new ExplainedFailure(
+                    "%s has a tenant of that name that has been used. Only an empty one can become a standby"
+                            .formatted(sites.target()));
+        }
+        return true;
+    }
+
+    private static void follow(Follower follower) {
+        String remedy =
+                "remove it from the standby with metastore tenant remove, and it is copied again";
+        follower.intoTenant();
+        boolean promoted;
+        try {
+            promoted = follower.run();
+        } catch (ExplainedFailure e) {
+            throw new ExplainedFailure(
+                    "%s. If it has been restored at the source, %s"
+                            .formatted(e.getMessage(), remedy),
+                    e);
+        }
+        if (!promoted) {
+            throw new ExplainedFailure(remedy);
         }
     }
 
