@@ -15,6 +15,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -136,6 +137,19 @@ public final class BackupReader implements StateSource {
                 .map(stored -> stored.tenant().getName())
                 .sorted()
                 .toList();
+    }
+
+    /** Whether it is the backup of a cluster with this member. That of a tenant has no members. */
+    public boolean hasMember(long id) {
+        BoltBucket members = database.bucket(Buckets.MEMBERS);
+        if (members != null) {
+            for (BoltCursor rows = members.rows(); rows.next(); ) {
+                if (Arrays.equals(rows.key(), Buckets.text(Long.toHexString(id)))) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Lets {@link #load} leave the other tenants out. */

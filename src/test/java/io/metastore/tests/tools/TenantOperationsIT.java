@@ -175,6 +175,18 @@ final class TenantOperationsIT {
         assertThat(value(shop, "k")).isEqualTo("bad");
     }
 
+    @Test
+    void a_snapshot_from_before_the_first_tenant_is_not_taken_for_that_of_one() {
+        String file = scratch.resolve("old.db").toString();
+        succeed("snapshot save", file);
+        add(member, "new", "");
+
+        Tool refused = run("tenant restore new", file, "--yes");
+
+        assertThat(refused.exitCode()).isEqualTo(1);
+        assertThat(refused.err()).contains("has only the tenant default");
+    }
+
     private void assertRestored(long replaced, long lease) {
         try (Client stranger = atHost("shop")) {
             assertThatThrownBy(() -> value(stranger, "k"))

@@ -3,6 +3,7 @@ package io.metastore.cli.tool.snapshot;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.TenantNames;
+import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.tenant.BeginTenantRestoreRequest;
 import io.metastore.api.tenant.FinishTenantRestoreRequest;
 import io.metastore.api.tenant.RemoveTenantRequest;
@@ -40,6 +41,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /**
  * Replaces the data of one tenant with that of a backup. The backup is loaded into a copy beside
@@ -156,6 +158,7 @@ public final class TenantRestoreCommand {
                             BackupReader reader =
                                     location.ofTenant(snapshot.open(room, location.key(), shown));
                             reader.verifyHash();
+                            refuseDefault(own -> reader.hasMember(own.getMemberId()));
                             return reader.steps();
                         }
                     });
@@ -173,7 +176,10 @@ public final class TenantRestoreCommand {
                 (shelf, key) -> {
                     Catalog catalog = Catalog.read(Location.open(shelf, key));
                     RestorePoint found = point.find(catalog, call.console());
-                    refuseDefault(found.chapter().getPosition().getClusterId());
+                    refuseDefault(
+                            own ->
+                                    own.getClusterId()
+                                            == found.chapter().getPosition().getClusterId());
                     refuseEmpty(found);
                     found.lackOfUsers().ifPresent(lack -> point.warn(lack, call.console()));
                     Path file = room.resolve("restored.db");
@@ -195,11 +201,11 @@ public final class TenantRestoreCommand {
         }
     }
 
-    /** A location that has never had tenants looks like that of one tenant. */
-    private void refuseDefault(long backedUpId) {
+    /** A backup from before the first tenant looks like that of one tenant. */
+    private void refuseDefault(Predicate<ResponseHeader> isOfThisCluster) {
         try (Site cluster = Members.site(TenantCommands.options(call))) {
             if (!sourceTenant.equals(TenantNames.DEFAULT)
-                    && cluster.memberStatus().getHeader().getClusterId() == backedUpId) {
+                    && isOfThisCluster.test(cluster.memberStatus().getHeader())) {
                 throw new ToolFailure(
                         "%s has only the tenant default, and nothing of %s. If you want that data in %s, give --from-tenant default"
                                 .formatted(place, sourceTenant, name));

@@ -35,9 +35,18 @@ record Sites(Site source, Site target, ConnectionOptions from, ConnectionOptions
         return !to.tenant().isEmpty() && !to.tenant().equals(TenantNames.DEFAULT);
     }
 
+    /** The flags that name the two tenants when the target is the source. */
+    String tenantsReversed() {
+        return (to.tenant().isEmpty() ? "" : " --from-tenant " + to.tenant())
+                + (from.tenant().isEmpty() ? "" : " --tenant " + from.tenant());
+    }
+
     /** Says that the tenants of the target stay what they are. */
     static void noteTenants(Site target, ConnectionOptions options, Console console) {
-        int standbys = options.tenant().isEmpty() ? names(target, false).size() : 0;
+        int standbys =
+                List.of("", TenantNames.DEFAULT).contains(options.tenant())
+                        ? names(target, false).size()
+                        : 0;
         if (standbys > 0) {
             console.error(
                     "warning: this concerns only the tenant default. %d other tenants are standbys there; repeat the command for each, with its name (docs/tenants.md)"

@@ -150,8 +150,8 @@ final class Switch {
                         .formatted(sites.target(), target.getRevision(), pause, sites.source()));
         if (fence instanceof ModeFence) {
             console.print(
-                    "To be able to switch back:\n  metastore standby follow --from %s --endpoints %s\n"
-                            .formatted(sites.target(), sites.source()));
+                    "To be able to switch back:\n  metastore standby follow --from %s --endpoints %s%s\n"
+                            .formatted(sites.target(), sites.source(), sites.tenantsReversed()));
         }
         return ExitCode.OK;
     }

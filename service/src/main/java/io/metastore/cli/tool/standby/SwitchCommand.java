@@ -245,6 +245,11 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
     private void describe(Sites sites, StandbyStatusResponse standby, @Nullable Fence fence)
             throws InterruptedException {
         var text = new StringBuilder();
+        if (sites.isIntoTenant()) {
+            text.append(
+                    "This concerns only the tenant %s of the target.\n"
+                            .formatted(sites.to().tenant()));
+        }
         List<String> steps = new ArrayList<>();
         if (fence == null) {
             text.append(
