@@ -86,7 +86,7 @@ public final class RestRoutes {
      */
     private static final Pattern OF_TENANTS =
             Pattern.compile(
-                    "/api/v1/(alarms|authentication|compaction|recent/backups|roles|session|status|top|users)(/.*)?");
+                    "/api/v1/(alarms|authentication|compaction|recent/backups|revision|roles|session|status|top|users)(/.*)?");
 
     private static final int OK = 200;
 

@@ -117,6 +117,9 @@ public final class MaintenanceResource {
             example = "0s")
     public Uni<PastRevision> getRevision(@Context Call call) {
         call.caller().admit(RequestKind.STATUS);
+        if (!call.tenant().isDefault()) {
+            throw Parameters.invalid("ago", "is not known in a tenant; use /api/v1/time");
+        }
         long nanos = TimeUnit.SECONDS.toNanos(call.parameters().seconds("ago", 0));
         var revision = node.tenant().maintenance().revisionTimes().ago(nanos);
         if (revision.isEmpty()) {

@@ -7,6 +7,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.tool.connection.TenantCalls;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.time.Duration;
@@ -44,7 +45,9 @@ final class PastRevision {
         Instant time = TimeFlags.time(call, TimeFlags.SINCE, false);
         long seconds = Math.max(0, Duration.between(time, Instant.now()).toSeconds());
         List<String> reasons = new ArrayList<>(List.of(obstacle));
-        for (String endpoint : call.endpoints()) {
+        // Members remember only the revisions of "default".
+        boolean entered = !TenantCalls.named(call.arguments(), "tenant").isEmpty();
+        for (String endpoint : entered ? List.<String>of() : call.endpoints()) {
             try {
                 String page = call.page(endpoint, "/api/v1/revision?ago=" + seconds);
                 return new ObjectMapper().readTree(page).at("/data/revision").asLong();
