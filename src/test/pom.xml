@@ -54,6 +54,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java-util</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
@@ -185,6 +190,27 @@
       <properties>
         <e2e.without>none</e2e.without>
       </properties>
+    </profile>
+    <profile>
+      <!-- The scenarios run in a tenant, which clients find by its host name: -De2e.tenant=true -De2e.tags=tenant -->
+      <id>in-tenant</id>
+      <activation>
+        <property>
+          <name>e2e.tenant</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <argLine>${argLine} "-Djdk.net.hosts.file=${project.basedir}/resources/hosts"</argLine>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- The programs in examples/, which need curl: -Pexamples -->

@@ -32,10 +32,12 @@ import io.metastore.tests.client.WatchStream;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.junit.OnCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Alice may read and write below one prefix, and root may do everything, at every member. */
 @OnCluster(members = 3)
+@Tag("tenant")
 final class AuthIT {
     private static final String DENIED = "etcdserver: permission denied";
     private static final String NO_USER = "etcdserver: user name is empty";

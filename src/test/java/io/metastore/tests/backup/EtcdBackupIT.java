@@ -139,6 +139,32 @@ final class EtcdBackupIT {
     }
 
     @Test
+    void etcd_restores_the_snapshot_of_a_tenant() {
+        try (Launcher launcher = launcher(new Setup(Product.METASTORE, Storage.ROCKSDB, 1, true))) {
+            Cluster source = launcher.start();
+            Past past = Past.make(source.client(), new Random(SEED));
+            Path file = etcd.newDirectory().resolve("tenant.db");
+            String url = "http://127.0.0.1:" + source.member(0).clientPort();
+            Tool.METASTORE.run(
+                    List.of(
+                            "snapshot",
+                            "save",
+                            file.toString(),
+                            "--endpoints",
+                            url,
+                            "--tenant",
+                            Cluster.TENANT));
+
+            Cluster restored = restored(etcd, file);
+
+            Answers expected = Answers.of(source.client(), past);
+            assertSame(restored.member(0), Answers.of(restored.client(), past), expected);
+            assertUsers(restored.client());
+            goesOn(restored.client(), past, expected.alarms());
+        }
+    }
+
+    @Test
     void a_bumped_restore_goes_on_at_the_same_revision_as_that_of_etcd() {
         Cluster source = etcd.start();
         source.client().kv().put(put("bump", "v"));

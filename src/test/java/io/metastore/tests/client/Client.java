@@ -12,6 +12,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.AbstractBlockingStub;
 import io.grpc.stub.MetadataUtils;
+import io.metastore.api.OwnHeaders;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.etcdserverpb.AuthGrpc;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
@@ -24,8 +25,10 @@ import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.api.etcdserverpb.WatchGrpc;
 import io.metastore.api.healthpb.HealthGrpc;
+import io.metastore.api.tenant.TenantsGrpc;
 import io.netty.handler.ssl.SslContext;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** One connection to one member. Every call has a deadline. Safe for use by many threads. */
 public final class Client implements AutoCloseable {
@@ -49,6 +52,18 @@ public final class Client implements AutoCloseable {
     /** The same with TLS. */
     public Client(int port, SslContext tls) {
         this(NettyChannelBuilder.forAddress("127.0.0.1", port).sslContext(tls));
+    }
+
+    /** A client that asks for a host name, which it does not resolve. */
+    public Client(int port, String host, @Nullable SslContext tls) {
+        this(
+                tls == null
+                        ? NettyChannelBuilder.forAddress("127.0.0.1", port)
+                                .overrideAuthority(host)
+                                .usePlaintext()
+                        : NettyChannelBuilder.forAddress("127.0.0.1", port)
+                                .overrideAuthority(host)
+                                .sslContext(tls));
     }
 
     private Client(NettyChannelBuilder builder) {
@@ -95,6 +110,13 @@ public final class Client implements AutoCloseable {
         return through(MetadataUtils.newAttachHeadersInterceptor(metadata));
     }
 
+    /** The same connection. Its calls are those of the administrator in a tenant. */
+    public Client inTenant(String name) {
+        Metadata metadata = new Metadata();
+        metadata.put(OwnHeaders.TENANT, name);
+        return through(MetadataUtils.newAttachHeadersInterceptor(metadata));
+    }
+
     /** The same connection with an interceptor for its calls. */
     public Client through(ClientInterceptor interceptor) {
         return new Client(this, ClientInterceptors.intercept(channel, interceptor), deadline);
@@ -122,6 +144,10 @@ public final class Client implements AutoCloseable {
 
     public AdminGrpc.AdminBlockingStub admin() {
         return limited(AdminGrpc.newBlockingStub(channel));
+    }
+
+    public TenantsGrpc.TenantsBlockingStub tenants() {
+        return limited(TenantsGrpc.newBlockingStub(channel));
     }
 
     public HealthGrpc.HealthBlockingStub health() {

@@ -1,7 +1,10 @@
 package io.metastore.tests.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
+import io.metastore.tests.client.Tenants;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -11,9 +14,13 @@ import org.jspecify.annotations.Nullable;
 public final class Cluster implements AutoCloseable {
     private static final Duration LEADER_MAX = Duration.ofSeconds(15);
 
+    /** The tenant of {@link Setup#inTenant}. Its host name is in resources/hosts. */
+    public static final String TENANT = "scenario";
+
     private final Setup setup;
     private final List<Member> members;
     private final @Nullable Network network;
+    private @Nullable Neighbour neighbour;
 
     Cluster(Setup setup, List<Member> members, @Nullable Network network) {
         this.setup = setup;
@@ -53,6 +60,19 @@ public final class Cluster implements AutoCloseable {
     public void start() {
         members.stream().filter(member -> !member.isAlive()).forEach(Member::start);
         members.forEach(Member::awaitReady);
+        if (setup.inTenant() && neighbour == null) {
+            enterTenant();
+        }
+    }
+
+    private void enterTenant() {
+        long id = new Tenants(client()).addOpen(TENANT).getClusterId();
+        for (Member member : members) {
+            assertThat(new Tenants(member.client()).list()).hasSize(1);
+            member.enter(TENANT);
+            assertThat(member.client().status().getHeader().getClusterId()).isEqualTo(id);
+        }
+        neighbour = new Neighbour(member(members.size() - 1));
     }
 
     /** The leader, once all running members agree on it. */
@@ -86,11 +106,15 @@ public final class Cluster implements AutoCloseable {
     }
 
     void end() {
+        if (neighbour != null) {
+            neighbour.close();
+        }
         members.forEach(Member::end);
     }
 
     @Override
     public void close() {
+        end();
         members.forEach(Member::close);
     }
 

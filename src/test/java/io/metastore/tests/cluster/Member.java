@@ -3,6 +3,7 @@ package io.metastore.tests.cluster;
 import io.grpc.StatusRuntimeException;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
+import io.metastore.tests.client.Tenants;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -25,7 +26,9 @@ public final class Member implements AutoCloseable {
     private final Product product;
     private final MemberConfig config;
     private final MemberLog log;
+    private final Client administrator;
     private volatile Client client;
+    private volatile @Nullable String tenant;
     private final Thread shutdownHook = new Thread(this::destroy);
     private @Nullable Process process;
 
@@ -33,7 +36,8 @@ public final class Member implements AutoCloseable {
         this.product = product;
         this.config = config;
         this.log = new MemberLog(config.directories().log());
-        this.client = new Client(config.endpoints().clientPort());
+        this.administrator = new Client(config.endpoints().clientPort());
+        this.client = administrator;
         Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
@@ -181,7 +185,13 @@ public final class Member implements AutoCloseable {
     }
 
     public String clientUrl() {
-        return config.endpoints().clientUrl();
+        return "http://" + host() + ":" + clientPort();
+    }
+
+    /** The host that clients of the scenario ask for. */
+    public String host() {
+        String name = tenant;
+        return name == null ? "127.0.0.1" : Tenants.host(name);
     }
 
     public String peerUrl() {
@@ -213,6 +223,27 @@ public final class Member implements AutoCloseable {
         return client;
     }
 
+    /** Like {@link #client()}, with a connection of its own. The caller closes it. */
+    public Client connect() {
+        return new Client(clientPort(), host(), null);
+    }
+
+    /** The same for a tenant that has a host name. */
+    public Client connect(String tenantName) {
+        return new Client(clientPort(), Tenants.host(tenantName), null);
+    }
+
+    /** A client of the tenant "default" that has not signed in. */
+    Client administrator() {
+        return administrator;
+    }
+
+    /** From now on, {@link #client()} and {@link #clientUrl()} lead to this tenant. */
+    void enter(String name) {
+        tenant = name;
+        client = connect();
+    }
+
     /** Makes {@link #client()} send a token with every call. Only once. */
     public void signIn(String token) {
         client = client.signedIn(token);
@@ -221,6 +252,7 @@ public final class Member implements AutoCloseable {
     @Override
     public void close() {
         client.close();
+        administrator.close();
         end();
         Runtime.getRuntime().removeShutdownHook(shutdownHook);
     }

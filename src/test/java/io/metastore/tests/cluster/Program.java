@@ -54,9 +54,16 @@ public final class Program {
         // Otherwise the JVM copies the class archive to another address at each start.
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0"));
         command.addAll(archive(jar));
+        command.addAll(hostNames());
         command.addAll(List.of(options));
         command.addAll(List.of("-jar", jar.toString()));
         return command;
+    }
+
+    /** The options that let another JVM resolve the same host names as this one. */
+    public static List<String> hostNames() {
+        String file = System.getProperty("jdk.net.hosts.file");
+        return file == null ? List.of() : List.of("-Djdk.net.hosts.file=" + file);
     }
 
     /** The class archive from the build. It halves the CPU time of a start. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnCluster(storages = {Storage.MEMORY, Storage.MIXED})
 @Tag("java-25")
+@Tag("tenant-long")
 final class DurabilityIT {
     private static final int ROUNDS = Integer.getInteger("e2e.rounds", 2);
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());

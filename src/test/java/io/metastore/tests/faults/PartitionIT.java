@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Links between members are cut in one or both directions, and restored. */
 @OnCluster(members = 3, storages = Storage.MIXED)
+@Tag("tenant-long")
 final class PartitionIT {
     private static final Duration ELECTION_MAX = Duration.ofSeconds(20);
     private static final Duration ATTEMPT = Duration.ofSeconds(1);

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * meantime.
  */
 @OnCluster(storages = {Storage.MEMORY, Storage.MIXED})
+@Tag("tenant-long")
 final class SnapshotIT {
     private static final int WRITERS = 8;
     private static final int WRITES = 1_000;

@@ -33,7 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Sends the same operations to etcd and MetaStore. All members of both must return the same hashes.
+ * Sends the same operations to etcd, to MetaStore and to a tenant. All their members must return
+ * the same hashes.
  */
 @OnCluster(products = Product.ETCD)
 final class HashKvIT {
@@ -76,11 +77,19 @@ final class HashKvIT {
         return Stream.of(Storage.MEMORY, Storage.ROCKSDB).filter(Storage::isSelected);
     }
 
+    /** Only single members get a tenant, because each member takes seconds to start. */
+    private Stream<Setup> setups() {
+        List<Setup> own =
+                storages()
+                        .map(storage -> new Setup(Product.METASTORE, storage, etcd.setup().size()))
+                        .toList();
+        return Stream.concat(
+                own.stream(), own.stream().filter(setup -> setup.size() == 1).map(Setup::asTenant));
+    }
+
     private void start(String... flags) {
         clusters.add(etcd.prepare(flags));
-        storages()
-                .map(storage -> new Setup(Product.METASTORE, storage, etcd.setup().size()))
-                .forEach(
+        setups().forEach(
                         setup -> {
                             Launcher launcher =
                                     new Launcher(setup, "HashKvIT-" + setup.directory()).steady();

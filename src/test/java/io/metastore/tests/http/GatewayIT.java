@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /** The JSON gateway. */
 @OnCluster
 @Tag("java-25")
+@Tag("tenant")
 final class GatewayIT {
     private final Cluster cluster;
     private final Http http;

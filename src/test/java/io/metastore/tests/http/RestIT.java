@@ -16,10 +16,12 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the REST interface needs of the platform around it, and of a cluster. */
 @OnCluster(members = 3, storages = Storage.MIXED, products = Product.METASTORE)
+@Tag("tenant-long")
 final class RestIT {
     private static final int PATIENCE_MILLIS = 60_000;
 
@@ -71,7 +73,8 @@ final class RestIT {
     private static Socket request(Member member, String request, String header) throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), member.clientPort());
         socket.setSoTimeout(PATIENCE_MILLIS);
-        String text = "%s HTTP/1.1\r\nHost: localhost\r\n%s\r\n\r\n".formatted(request, header);
+        String text =
+                "%s HTTP/1.1\r\nHost: %s\r\n%s\r\n\r\n".formatted(request, member.host(), header);
         socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
         return socket;
     }

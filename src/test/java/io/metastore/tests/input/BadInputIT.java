@@ -25,10 +25,12 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Invalid requests, which must not affect another client. */
 @OnCluster
+@Tag("tenant-long")
 final class BadInputIT {
     private static final int REQUEST_BYTES_MAX = 1_572_864;
     private static final int MESSAGE_BYTES_MAX = 2_097_152;
@@ -130,7 +132,7 @@ final class BadInputIT {
         // The bystander may not have started yet.
         double watchersBefore = watchers() + 1;
         for (int i = 0; i < VANISHING_CLIENTS; i++) {
-            try (Client vanishing = new Client(member.clientPort())) {
+            try (Client vanishing = member.connect()) {
                 WatchStream watch = vanishing.watch();
                 watch.create(watchPrefix("vanish").build());
                 watch.stopReading();

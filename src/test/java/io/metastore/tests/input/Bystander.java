@@ -24,7 +24,7 @@ final class Bystander implements AutoCloseable {
     private volatile boolean stopped;
 
     Bystander(Member member) {
-        this.client = new Client(member.clientPort());
+        this.client = member.connect();
         this.work = CompletableFuture.runAsync(this::work);
     }
 

@@ -7,10 +7,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 
 /** Sends arbitrary bytes as a message. */
-final class BytesMarshaller implements MethodDescriptor.Marshaller<byte[]> {
+public final class BytesMarshaller implements MethodDescriptor.Marshaller<byte[]> {
 
     /** A unary method of the server under test, with bytes as request and response. */
-    static MethodDescriptor<byte[], byte[]> unary(String method) {
+    public static MethodDescriptor<byte[], byte[]> unary(String method) {
         return MethodDescriptor.<byte[], byte[]>newBuilder()
                 .setType(MethodDescriptor.MethodType.UNARY)
                 .setFullMethodName(method)

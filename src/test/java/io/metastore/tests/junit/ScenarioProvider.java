@@ -40,7 +40,9 @@ final class ScenarioProvider implements ClassTemplateInvocationContextProvider {
                         .filter(setup -> setup.storage().isSelected())
                         .toList();
         return (Storage.isLeftToGate() ? Gate.of(scenario, named) : named)
-                .stream().map(setup -> new Scenario(scenario, setup));
+                .stream()
+                        .map(setup -> Boolean.getBoolean("e2e.tenant") ? setup.asTenant() : setup)
+                        .map(setup -> new Scenario(scenario, setup));
     }
 
     private static Stream<Setup> setups(Product product, OnCluster wanted) {

@@ -13,10 +13,12 @@ import io.metastore.api.etcdserverpb.KVGrpc.KVBlockingStub;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.junit.OnCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compaction: which versions it removes and which it keeps. */
 @OnCluster
+@Tag("tenant")
 final class CompactIT {
     private static final String COMPACTED =
             "etcdserver: mvcc: required revision has been compacted";

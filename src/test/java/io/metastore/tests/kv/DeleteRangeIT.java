@@ -13,10 +13,12 @@ import io.metastore.api.etcdserverpb.DeleteRangeResponse;
 import io.metastore.api.etcdserverpb.KVGrpc.KVBlockingStub;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.junit.OnCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** DeleteRange: deleted keys, counts and revisions. */
 @OnCluster
+@Tag("tenant")
 final class DeleteRangeIT {
     private final Cluster cluster;
 

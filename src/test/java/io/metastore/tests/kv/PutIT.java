@@ -12,10 +12,12 @@ import io.metastore.api.etcdserverpb.PutResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.junit.OnCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Put: versions, revisions, previous values and errors. */
 @OnCluster
+@Tag("tenant")
 final class PutIT {
     private final Cluster cluster;
 

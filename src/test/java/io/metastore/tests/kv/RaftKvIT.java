@@ -21,10 +21,12 @@ import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A write that is sent again to another member, after the leader has changed. */
 @OnCluster(members = 3, storages = Storage.MIXED, products = Product.METASTORE)
+@Tag("tenant-long")
 final class RaftKvIT {
     private static final Duration MAX = Duration.ofSeconds(60);
     private static final ByteString KEY = bytes("raft-kv");

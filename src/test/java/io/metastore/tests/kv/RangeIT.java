@@ -19,6 +19,7 @@ import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.junit.OnCluster;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.TestInfo;
  * values 5 to 1 and are written in this order, followed by another put of {@code b}.
  */
 @OnCluster
+@Tag("tenant")
 final class RangeIT {
     private final Client client;
     private String root = "";

@@ -16,10 +16,12 @@ import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.junit.OnCluster;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** RangeStream: the response of Range in several parts. */
 @OnCluster
+@Tag("tenant")
 final class RangeStreamIT {
     private static final int KEYS = 100;
 

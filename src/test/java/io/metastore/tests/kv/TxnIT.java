@@ -18,10 +18,12 @@ import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.junit.OnCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transactions that succeed. */
 @OnCluster
+@Tag("tenant")
 final class TxnIT {
     private final Cluster cluster;
 

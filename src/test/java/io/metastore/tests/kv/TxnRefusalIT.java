@@ -17,10 +17,12 @@ import io.metastore.tests.client.Client;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.junit.OnCluster;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transactions that are rejected as a whole, with the exact error messages. */
 @OnCluster
+@Tag("tenant")
 final class TxnRefusalIT {
     private static final int OPS_MAX = 128;
     private static final String DUPLICATE = "etcdserver: duplicate key given in txn request";

@@ -13,6 +13,7 @@ import io.metastore.tests.client.WatchStream;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * affect other requests on the same connection, however often it happens.
  */
 @OnCluster(members = 1, storages = Storage.MEMORY)
+@Tag("tenant-long")
 final class KeepAliveOnceIT {
     private static final int TIMES = 300;
     private static final long TTL_SECONDS = 60;

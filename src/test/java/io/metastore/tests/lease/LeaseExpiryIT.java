@@ -27,10 +27,12 @@ import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Leases expire neither early nor much too late, and not while they are renewed. */
 @OnCluster(storages = {Storage.MEMORY, Storage.MIXED})
+@Tag("tenant-long")
 final class LeaseExpiryIT {
     private static final long TTL_SECONDS = 2;
 

@@ -22,6 +22,7 @@ import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * etcd restarts the TTL of every lease in this case.
  */
 @OnCluster(members = 3, products = Product.METASTORE, storages = Storage.MIXED)
+@Tag("tenant-long")
 final class LeaseFailoverIT {
     private static final long TTL_SECONDS = 8;
     private static final Duration TTL = Duration.ofSeconds(TTL_SECONDS);

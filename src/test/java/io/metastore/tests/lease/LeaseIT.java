@@ -19,10 +19,12 @@ import io.metastore.tests.client.Client;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Granting, listing and revoking leases. */
 @OnCluster(storages = {Storage.MEMORY, Storage.MIXED})
+@Tag("tenant")
 final class LeaseIT {
     private static final long UNKNOWN = 4711;
 

@@ -28,10 +28,12 @@ import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The services for locks and elections, used through different members. */
 @OnCluster(storages = Storage.MIXED)
+@Tag("tenant")
 final class LockIT {
     private static final Duration MAX = Duration.ofSeconds(60);
     private static final long UNKNOWN = 4711;

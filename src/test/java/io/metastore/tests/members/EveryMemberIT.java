@@ -21,10 +21,12 @@ import io.metastore.tests.cluster.Member;
 import io.metastore.tests.junit.OnCluster;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients get the same results from every member. */
 @OnCluster(members = 3)
+@Tag("tenant-long")
 final class EveryMemberIT {
     private static final int ROUNDS = 20;
 

@@ -1,5 +1,6 @@
 package io.metastore.tests.releases;
 
+import static io.metastore.tests.client.Refusal.assertRefused;
 import static io.metastore.tests.client.Requests.bytes;
 import static io.metastore.tests.client.Requests.grant;
 import static io.metastore.tests.client.Requests.prefix;
@@ -20,6 +21,7 @@ import io.metastore.api.etcdserverpb.MoveLeaderRequest;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
 import io.metastore.tests.client.Dump;
+import io.metastore.tests.client.Tenants;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
@@ -44,11 +46,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Three members go from the last release to this build, back, and forth again, one by one, while
- * clients write and watch. Then the upgrade is finished.
+ * clients write and watch. Then the upgrade is finished, and the cluster gains a tenant.
  */
 @Tag("release")
 @OnCluster(members = 3, products = Product.METASTORE, storages = Storage.MIXED)
 final class MixedVersionsIT {
+    private static final int TENANTS_LEVEL = 7;
+    private static final String TENANT = "acme";
     private static final int WRITERS = 3;
     private static final int WRITES_PER_STEP = 50;
     private static final long LONG_TTL_SECONDS = 3_600;
@@ -92,6 +96,7 @@ final class MixedVersionsIT {
                 changeAll(load, true);
                 changeAll(load, false);
                 finish();
+                addTenant();
                 load.awaitProgress(WRITES_PER_STEP, STEP_MAX);
             }
             HistoryCheck check = new HistoryCheck(cluster, history, first);
@@ -102,6 +107,7 @@ final class MixedVersionsIT {
         SameState.assertSame(cluster.members(), first);
         Await.until("equal hashes of the whole state", STEP_MAX, this::hasOneStateHash);
         assertTimesBeginWithTheFinish(first);
+        cluster.members().forEach(MixedVersionsIT::assertThatItServesTheTenant);
         if (Contents.level(cluster.client()) > releaseLevel) {
             assertThatTheReleaseRejectsItsDirectory(cluster.followers().get(0));
             assertThatTheReleaseCannotJoin();
@@ -208,6 +214,13 @@ final class MixedVersionsIT {
                         STEP_MAX,
                         () -> namesOnly(old, rejectedFinish(member)));
             }
+            if (releaseLevel < TENANTS_LEVEL) {
+                assertRefused(
+                        Code.FAILED_PRECONDITION,
+                        "metastore: this feature needs a higher level of the cluster; when all members run"
+                                + " this version, run \"metastore upgrade finish\"",
+                        () -> new Tenants(member.client()).addOpen(TENANT));
+            }
             assertThat(Contents.level(member.client()))
                     .as("level of %s", member)
                     .isEqualTo(releaseLevel);
@@ -258,6 +271,21 @@ final class MixedVersionsIT {
         }
     }
 
+    private void addTenant() {
+        new Tenants(cluster.client()).addOpen(TENANT);
+        try (Client client = cluster.member(0).connect(TENANT)) {
+            client.kv().put(put("own", "v"));
+        }
+    }
+
+    private static void assertThatItServesTheTenant(Member member) {
+        try (Client client = member.connect(TENANT)) {
+            assertThat(Dump.keys(client, client.revision()))
+                    .singleElement()
+                    .satisfies(key -> assertThat(key.getModRevision()).isEqualTo(2));
+        }
+    }
+
     private void assertUsersAndLeases() {
         Client root = cluster.client();
         Await.until(
@@ -289,6 +317,7 @@ final class MixedVersionsIT {
         assertThat(member.log().sinceMark()).contains("was written by a newer MetaStore");
         member.start();
         member.awaitReady();
+        assertThatItServesTheTenant(member);
     }
 
     private void assertThatTheReleaseCannotJoin() {

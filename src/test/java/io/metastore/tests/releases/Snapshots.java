@@ -8,14 +8,14 @@ import io.metastore.tests.faults.SnapshotFolder;
 import java.time.Duration;
 
 /** Makes members take Raft snapshots. */
-final class Snapshots {
+public final class Snapshots {
     /** Deleting it lengthens the log, which the memory engine waits for, but changes no data. */
     private static final String ABSENT_KEY = "absent".repeat(10_000);
 
     private Snapshots() {}
 
     /** Waits for a snapshot that contains the entry after {@code index}, and returns its index. */
-    static long awaitAfter(Member member, long index, Duration max) {
+    public static long awaitAfter(Member member, long index, Duration max) {
         SnapshotFolder folder = new SnapshotFolder(member);
         Await.until(
                 "a snapshot of " + member + " after entry " + index,

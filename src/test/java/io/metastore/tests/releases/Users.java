@@ -17,13 +17,13 @@ import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
 
 /** Creates users, and signs them in. */
-final class Users {
-    static final String ROOT = "root";
+public final class Users {
+    public static final String ROOT = "root";
 
     private Users() {}
 
     /** Adds the user root and enables authentication. */
-    static void enable(Client client) {
+    public static void enable(Client client) {
         add(client, ROOT);
         client.auth().authEnable(AuthEnableRequest.getDefaultInstance());
     }
@@ -57,7 +57,7 @@ final class Users {
                                 .build());
     }
 
-    static String token(Client client, String name) {
+    public static String token(Client client, String name) {
         var request =
                 AuthenticateRequest.newBuilder().setName(name).setPassword(password(name)).build();
         return Await.answer(() -> client.auth().authenticate(request)).getToken();

@@ -17,21 +17,26 @@ import io.metastore.client.jetcd.JetcdConnection;
 import io.metastore.client.kv.Bytes;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Member;
+import io.metastore.tests.cluster.Program;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The client of this project and jetcd, which share locks and elections. */
 @OnCluster(storages = Storage.MIXED)
+@Tag("tenant")
 final class SdkIT {
     private static final Duration MAX = Duration.ofSeconds(120);
 
@@ -102,16 +107,13 @@ final class SdkIT {
 
     @Test
     void an_owner_that_stood_still_knows_at_once_that_the_lock_is_lost() throws Exception {
+        List<String> command = new ArrayList<>();
+        command.add(ProcessHandle.current().info().command().orElse("java"));
+        command.addAll(Program.hostNames());
+        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        command.addAll(List.of(Owner.class.getName(), endpoints[0], "sdk/paused"));
         Process owner =
-                new ProcessBuilder(
-                                ProcessHandle.current().info().command().orElse("java"),
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Owner.class.getName(),
-                                endpoints[0],
-                                "sdk/paused")
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start();
+                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         try (BufferedReader output = owner.inputReader()) {
             long token = Long.parseLong(output.readLine());
             signal("STOP", owner);

@@ -15,10 +15,12 @@ import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Watchers of one stream: IDs, errors, cancellation and progress notifications. */
 @OnCluster
+@Tag("tenant")
 final class WatchControlIT {
     private static final long REFUSED = -1;
     private static final long PROGRESS = -1;

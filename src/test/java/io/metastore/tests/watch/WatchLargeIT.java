@@ -17,10 +17,12 @@ import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.junit.OnCluster;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Large events: fragments, and a client that does not read. */
 @OnCluster
+@Tag("tenant-long")
 final class WatchLargeIT {
     private static final int RESPONSE_BYTES_MAX = 2 << 20;
     private static final int SLOW_WRITES = 400;

@@ -1,0 +1,51 @@
+package io.metastore.tests.tenant;
+
+import io.metastore.tests.client.Tenants;
+import io.metastore.tls.Identity;
+import io.metastore.tls.KeyFiles;
+import io.metastore.tls.PemFile;
+import io.metastore.tls.issue.CertificateAuthority;
+import io.metastore.tls.issue.CertificateProfile;
+import io.metastore.tls.issue.PemFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+
+/** Issues the certificates of a test. */
+final class Authority {
+    private static final Duration VALIDITY = Duration.ofDays(365);
+
+    private final CertificateAuthority issuer;
+
+    Authority(String name) {
+        issuer = CertificateAuthority.create(name + " authority", VALIDITY, Clock.systemUTC());
+    }
+
+    X509Certificate certificate() {
+        return issuer.identity().certificate();
+    }
+
+    /** Its certificate in PEM format. */
+    String text() {
+        return PemFile.text(certificate());
+    }
+
+    Identity client(String user) {
+        return issuer.issue(CertificateProfile.client(user, VALIDITY));
+    }
+
+    /** For the host names of all tenants, without naming one. */
+    Identity member() {
+        List<String> hosts = List.of("127.0.0.1", "*" + Tenants.DOMAIN);
+        return issuer.issue(new CertificateProfile("member", hosts, true, VALIDITY));
+    }
+
+    static KeyFiles write(Identity identity, Path directory) throws IOException {
+        var files = new KeyFiles(directory.resolve("own.crt"), directory.resolve("own.key"));
+        PemFiles.write(files, identity, false);
+        return files;
+    }
+}

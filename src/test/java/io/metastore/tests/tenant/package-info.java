@@ -1,0 +1,5 @@
+/** Tenants: what separates them, their limits, and their life in a cluster. */
+@NullMarked
+package io.metastore.tests.tenant;
+
+import org.jspecify.annotations.NullMarked;
