@@ -18,6 +18,10 @@ public final class TenantNames {
 
     private static final int SHOWN_MAX = 20;
 
+    /** What is wrong with a name that {@link #isClusterName} rejects. */
+    public static final String CLUSTER_NAME_RULE =
+            "must have up to 128 lower-case letters, digits, dots and hyphens, and begin with a letter or digit";
+
     private TenantNames() {}
 
     /** For a message: the first names, and how many more there are. */
@@ -50,5 +54,10 @@ public final class TenantNames {
 
     private static boolean hasLabels(String name) {
         return Stream.of(name.split("[.]", -1)).allMatch(label -> LABEL.matcher(label).matches());
+    }
+
+    /** Whether a cluster may have this name in a pool. */
+    public static boolean isClusterName(String name) {
+        return name.matches("[a-z0-9][a-z0-9.-]{0,127}");
     }
 }

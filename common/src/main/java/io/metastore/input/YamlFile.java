@@ -56,10 +56,19 @@ public final class YamlFile {
      *     be secret
      */
     public static @Nullable Object read(Path file) throws IOException {
+        return read(file, true);
+    }
+
+    /** Like {@link #read}, but a repeated key is an error. */
+    public static @Nullable Object readUnique(Path file) throws IOException {
+        return read(file, false);
+    }
+
+    private static @Nullable Object read(Path file, boolean repeats) throws IOException {
         StringBuilder text = text(file);
         while (true) {
             try {
-                return document(text.toString());
+                return document(text.toString(), repeats);
             } catch (MarkedYAMLException e) {
                 if (!repaired(text, e)) {
                     throw malformed(e.getProblemMark().getLine() + 1, reason(e) + hint(text));
@@ -92,9 +101,9 @@ public final class YamlFile {
     }
 
     /** Empty documents do not count: many files begin or end with {@code ---}. */
-    private static @Nullable Object document(String text) throws IOException {
+    private static @Nullable Object document(String text, boolean repeats) throws IOException {
         List<Object> documents = new ArrayList<>();
-        for (Object document : new Yaml(new AsWritten()).loadAll(text)) {
+        for (Object document : new Yaml(new AsWritten(repeats)).loadAll(text)) {
             if (document != null) {
                 documents.add(document);
             }
@@ -163,8 +172,9 @@ public final class YamlFile {
 
     /** YAML's own types would turn {@code 01} into 1, {@code no} into false and text into dates. */
     private static final class AsWritten extends SafeConstructor {
-        AsWritten() {
+        AsWritten(boolean repeats) {
             super(new LoaderOptions());
+            loadingConfig.setAllowDuplicateKeys(repeats);
         }
 
         @Override

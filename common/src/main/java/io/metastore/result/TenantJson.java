@@ -12,6 +12,7 @@ import io.metastore.input.Ids;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** A tenant, as the HTTP interface and the commands show it. */
@@ -31,6 +32,9 @@ public record TenantJson(
         boolean authEnabled,
         String mode,
         List<String> alarms,
+        String place,
+        long generation,
+        @Nullable String otherCluster,
         @Nullable Load load) {
 
     /** In a request, those that are missing keep their values. */
@@ -146,6 +150,9 @@ public record TenantJson(
                 tenant.getAuthEnabled(),
                 tenant.getMode(),
                 tenant.getAlarmsList(),
+                tenant.getPlace().name().toLowerCase(Locale.ROOT),
+                tenant.getGeneration(),
+                tenant.getOtherCluster().isEmpty() ? null : tenant.getOtherCluster(),
                 tenant.hasLoad() ? Load.of(tenant.getLoad()) : null);
     }
 }

@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.metastore.api.EtcdVersion;
 import io.metastore.app.config.CurrentConfig;
 import io.metastore.app.config.NodeConfig;
+import io.metastore.app.config.ProxyAddresses;
 import io.metastore.app.health.KvProbe;
 import io.metastore.app.metrics.HealthMetrics;
 import io.metastore.app.metrics.NodeHistograms;
@@ -67,6 +68,7 @@ final class HttpProducer {
                         () -> node.get().messages(),
                         System::nanoTime);
         clients.measure(meters);
+        clients.trust(ProxyAddresses.of(config.values()));
         ConnectionExtension.serve(clients, address -> !config.urls().isForPeers(address));
         return clients;
     }

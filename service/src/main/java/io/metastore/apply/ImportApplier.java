@@ -6,6 +6,7 @@ import com.google.protobuf.ExtensionRegistryLite;
 import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.apply.retries.RetryTable;
 import io.metastore.command.StandbyOutcome;
 import io.metastore.engine.WriteBatch;
 import io.metastore.feed.Changes;
@@ -75,7 +76,9 @@ final class ImportApplier {
         boolean parted = state.getWaitingBytes() > 0;
         ByteString data = parted ? StandbyStore.parts(batch).concat(last) : last;
         try {
-            var check = new ImportCheck(context.begin(), stores.standby().applied());
+            var check =
+                    new ImportCheck(
+                            context.begin(), stores.standby().applied(), stores.isDefault());
             forEachStep(data, check::step);
             check.end();
         } catch (IllegalArgumentException wrong) {
@@ -116,6 +119,10 @@ final class ImportApplier {
                 base.end(step.getEnd());
                 changes(Changes.newBuilder().setAccess(step.getEnd().getAccess()).build());
             }
+            // The lease clock of a standby stands still, and catches up with that of the log.
+            case REPEATABLE ->
+                    new RetryTable(batch, context.leaseClockMillis(), RetryTable.requestsMax(false))
+                            .add(step.getRepeatable());
             case STEP_NOT_SET -> throw new IllegalStateException("it was rejected");
         }
     }

@@ -6,6 +6,7 @@ import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.apply.retries.RetryTable;
 import io.metastore.auth.AuthStore;
 import io.metastore.engine.EngineException;
 import io.metastore.feed.Access;
@@ -38,6 +39,7 @@ final class ImportCheck {
 
     private final WriteTxn stored;
     private final boolean loading;
+    private final boolean ofDefault;
     private final Map<ByteString, Optional<KeyMetadata>> changed = new HashMap<>();
     private byte[] lastRow;
     private long revision;
@@ -50,7 +52,8 @@ final class ImportCheck {
     /**
      * @param stored only reads
      */
-    ImportCheck(WriteTxn stored, StandbyState state) {
+    ImportCheck(WriteTxn stored, StandbyState state, boolean ofDefault) {
+        this.ofDefault = ofDefault;
         this.stored = stored;
         this.loading = state.getMode() == Mode.LOADING;
         this.lastRow = state.getLastRow().toByteArray();
@@ -65,12 +68,19 @@ final class ImportCheck {
     void step(ImportStep step) {
         requireKnown(step);
         require(!ended, "a step follows the last one");
-        require(loading || step.hasChanges(), "the cluster has its first copy already");
+        require(
+                loading || step.hasChanges() || step.hasRepeatable(),
+                "the cluster has its first copy already");
         switch (step.getStepCase()) {
             case CHANGES -> changes(step.getChanges());
             case ROW -> row(step.getRow());
             case END -> base(step.getEnd());
             case START -> requireKnown(step.getStart());
+            case REPEATABLE -> {
+                // Members below level 7 would not know the step.
+                require(!ofDefault, "the follower is newer than the level of the cluster");
+                var unused = RetryTable.responseOf(step.getRepeatable());
+            }
             case STEP_NOT_SET -> require(false, "a step is empty");
         }
         ended = step.hasStart() || step.hasEnd();

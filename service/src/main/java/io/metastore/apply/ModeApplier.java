@@ -175,7 +175,7 @@ final class ModeApplier {
         context.dated();
     }
 
-    private void renewLeases() {
+    void renewLeases() {
         List<Long> ids = new ArrayList<>();
         stores.leases().leases().forEach(lease -> ids.add(lease.id()));
         ids.forEach(context.leases()::keepAlive);

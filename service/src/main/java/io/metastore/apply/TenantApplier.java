@@ -7,6 +7,7 @@ import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
 import io.metastore.api.etcdserverpb.AuthUserAddRequest;
 import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.metastore.api.tenant.TenantPlace;
 import io.metastore.auth.AuthState;
 import io.metastore.auth.AuthStore;
 import io.metastore.auth.RoleChanges;
@@ -19,6 +20,7 @@ import io.metastore.engine.TenantBatch;
 import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.hash.RunningHash;
 import io.metastore.mvcc.row.MetaRows;
+import io.metastore.tenant.PlaceRules;
 import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantRules;
 import io.metastore.tenant.TenantRules.Rejected;
@@ -44,11 +46,20 @@ final class TenantApplier {
         try {
             TenantRecord tenant =
                     switch (change.getAction()) {
-                        case ADD ->
-                                add(TenantRules.added(register, change), change.getRootPassword());
-                        case SET -> set(TenantRules.whole(register, name), change);
+                        case ADD -> add(change);
+                        case PLACE ->
+                                place(PlaceRules.expected(register, change), change.getValues());
+                        case DISCARD -> discard(PlaceRules.expected(register, change));
+                        case SET ->
+                                set(
+                                        PlaceRules.staying(TenantRules.whole(register, name), true),
+                                        change);
                         case REMOVE -> remove(TenantRules.expected(register, name, seed));
-                        case BEGIN_RESTORE -> beginRestore(TenantRules.whole(register, name), seed);
+                        case BEGIN_RESTORE ->
+                                beginRestore(
+                                        PlaceRules.staying(
+                                                TenantRules.whole(register, name), false),
+                                        seed);
                         case FINISH_RESTORE ->
                                 finishRestore(
                                         TenantRules.whole(register, name),
@@ -64,6 +75,36 @@ final class TenantApplier {
                     .setReason(rejected.getMessage())
                     .build();
         }
+    }
+
+    /** A tenant that returns replaces what it has left here. */
+    private TenantRecord add(TenantChange change) {
+        TenantRecord left = register.named(change.getValues().getName());
+        if (left == null
+                || left.getPlace() != TenantPlace.GONE
+                || change.getValues().getPlace() != TenantPlace.COPYING) {
+            return add(TenantRules.added(register, change), change.getRootPassword());
+        }
+        TenantRecord tenant = TenantRules.added(register.with(left.getNumber(), null), change);
+        var unused = discard(left);
+        return add(tenant, "");
+    }
+
+    private TenantRecord place(TenantRecord before, TenantRecord values) {
+        Applier.Part part = partOf(before);
+        TenantRecord tenant =
+                PlaceRules.placed(register, before, values, part.stores().standby().applied());
+        if (before.getPlace() == TenantPlace.LEAVING && tenant.getPlace() == TenantPlace.HERE) {
+            // Their owners have been kept out.
+            new ModeApplier(part.context, part.stores()).renewLeases();
+        }
+        store.put(batch, tenant);
+        return tenant;
+    }
+
+    private TenantRecord discard(TenantRecord tenant) {
+        PlaceRules.requireSpare(tenant, partOf(tenant).stores().standby().applied());
+        return remove(tenant);
     }
 
     private TenantRecord add(TenantRecord tenant, String rootPassword) {

@@ -23,6 +23,7 @@ final class ProgramHelp {
               auth, user, role
                            Manage users and their permissions.
               tenant       Manages tenants: many separate stores in one cluster.
+              pool         Leads the host names of tenants to the clusters of a pool.
               endpoint     Shows the status, health and data hash of individual members.
               member       Lists, adds, promotes, updates and removes members of a cluster.
               alarm, defrag, move-leader

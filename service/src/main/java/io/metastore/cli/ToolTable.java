@@ -7,6 +7,7 @@ import io.metastore.cli.etcdctl.cluster.EndpointCommands;
 import io.metastore.cli.etcdctl.cluster.MemberCommands;
 import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.connection.ConnectionFlags;
+import io.metastore.cli.tool.pool.PoolCommands;
 import io.metastore.cli.tool.snapshot.BackupExportCommand;
 import io.metastore.cli.tool.snapshot.BackupListCommand;
 import io.metastore.cli.tool.snapshot.BackupPruneCommand;
@@ -16,6 +17,7 @@ import io.metastore.cli.tool.snapshot.SnapshotRestoreCommand;
 import io.metastore.cli.tool.snapshot.SnapshotSaveCommand;
 import io.metastore.cli.tool.snapshot.SnapshotStatusCommand;
 import io.metastore.cli.tool.snapshot.TenantRestoreCommand;
+import io.metastore.cli.tool.standby.MoveCommand;
 import io.metastore.cli.tool.standby.StandbyCommands;
 import io.metastore.cli.tool.tenant.TenantCommands;
 import java.util.List;
@@ -36,6 +38,7 @@ enum ToolTable {
     BACKUP(Start.COPYING, "run"),
     STANDBY(Start.WHOLE, "follow"),
     TENANT(Start.HASHING, ""),
+    POOL(Start.SHORT, ""),
     EXPORT(Start.SHORT, ""),
     CHECK(Start.WHOLE, ""),
     CERT(Start.SHORT, ""),
@@ -68,7 +71,9 @@ enum ToolTable {
             case SNAPSHOT -> snapshot();
             case BACKUP -> backup();
             case STANDBY -> StandbyCommands.command();
-            case TENANT -> TenantCommands.command(TenantRestoreCommand.command());
+            case TENANT ->
+                    TenantCommands.command(TenantRestoreCommand.command(), MoveCommand.command());
+            case POOL -> PoolCommands.command();
             case EXPORT -> BackupExportCommand.command();
             case CHECK -> CheckCommand.command();
             case CERT -> CertCommand.command();

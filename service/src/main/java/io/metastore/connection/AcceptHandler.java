@@ -10,7 +10,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accepts or refuses each connection to one address of this member. A full address does not close
@@ -107,12 +109,31 @@ final class AcceptHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         starting++;
-        channel.closeFuture().addListener(closed -> count(client, -1));
-        new ClientPipeline(clients, channel, client.requestBytes()).open();
+        var owner = new AtomicReference<>(client);
+        channel.closeFuture().addListener(closed -> count(owner.get(), -1));
+        ClientPipeline pipeline =
+                new ClientPipeline(clients, channel, client.requestBytes()).open();
+        if (channel.remoteAddress() instanceof InetSocketAddress remote
+                && clients.proxies.test(remote.getAddress())) {
+            pipeline.behindProxy(real -> handOver(channel, owner, real));
+        }
         listener.fireChannelRead(channel);
         clients.begun.add(channel);
         // Runs after everything that the event loop already has to do.
         channel.eventLoop().execute(() -> listener.executor().execute(this::started));
+    }
+
+    /** Counts a connection for the client behind a proxy. Returns null if that has too many. */
+    private @Nullable AtomicLong handOver(
+            Channel channel, AtomicReference<Client> owner, InetSocketAddress real) {
+        count(owner.get(), -1);
+        Client client = join(real.getAddress().getHostAddress());
+        owner.set(client);
+        if (client.connections().get() > clients.limits().connectionsPerAddressMax()) {
+            clients.refused(ClientLimit.CONNECTIONS_PER_ADDRESS, channel);
+            return null;
+        }
+        return client.requestBytes();
     }
 
     private void started() {

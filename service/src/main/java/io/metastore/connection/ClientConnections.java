@@ -9,6 +9,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
@@ -44,6 +46,8 @@ public final class ClientConnections {
     private final Map<ClientLimit, Long> refusals = new EnumMap<>(ClientLimit.class);
     private final Map<ClientLimit, Occasional> lines = new EnumMap<>(ClientLimit.class);
     private volatile boolean leaving;
+    volatile Predicate<String> turnedAway = name -> false;
+    volatile Predicate<InetAddress> proxies = address -> false;
 
     /**
      * @param memory asked with the first connection, because the routes exist before the node
@@ -77,6 +81,16 @@ public final class ClientConnections {
 
     ConnectionLimits limits() {
         return limits;
+    }
+
+    /** Closes each new connection with TLS for such a host name, before its client can use it. */
+    public void turnAway(Predicate<String> hostNames) {
+        turnedAway = hostNames;
+    }
+
+    /** A connection from such an address may begin by naming its real client. */
+    public void trust(Predicate<InetAddress> proxyAddresses) {
+        proxies = proxyAddresses;
     }
 
     /** Lower limits close nothing that is open. */
@@ -136,7 +150,7 @@ public final class ClientConnections {
     }
 
     /** Over HTTP/2, the client learns which calls are still served. */
-    private static void dismiss(Channel channel, long millisMax) {
+    static void dismiss(Channel channel, long millisMax) {
         Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
         Http1Requests requests = channel.pipeline().get(Http1Requests.class);
         if (http2 != null) {

@@ -10,15 +10,22 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
+import java.net.InetSocketAddress;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SNIServerName;
+import javax.net.ssl.SSLSession;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +69,7 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
     private @Nullable Future<?> deadline;
     private @Nullable Http2Guard guard;
     private boolean installed;
+    private boolean hasRead;
 
     /**
      * @param clientRequests the memory of unfinished requests on all connections of this client
@@ -165,8 +173,60 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
+        if (!hasRead) {
+            hasRead = true;
+            checkServerName();
+        }
         context.fireChannelRead(message);
         installForHttp2();
+    }
+
+    /** A client of gRPC sends no call before the server's first frame, so its calls only wait. */
+    private void checkServerName() {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        if (tls != null) {
+            tls.handshakeFuture()
+                    .addListener(
+                            done -> {
+                                if (done.isSuccess()
+                                        && clients.turnedAway.test(
+                                                serverName(tls.engine().getSession()))) {
+                                    channel.unsafe().close(channel.voidPromise());
+                                }
+                            });
+        }
+    }
+
+    /** The host name that a client has asked for in its handshake; empty for none. */
+    public static String serverName(SSLSession session) {
+        if (session instanceof ExtendedSSLSession extended) {
+            for (SNIServerName name : extended.getRequestedServerNames()) {
+                if (name instanceof SNIHostName host) {
+                    return host.getAsciiName();
+                }
+            }
+        }
+        return "";
+    }
+
+    /**
+     * Expects the header of a proxy before all else.
+     *
+     * @param client gives the memory of the real client's unfinished requests, or null to refuse it
+     */
+    void behindProxy(Function<InetSocketAddress, @Nullable AtomicLong> client) {
+        channel.pipeline()
+                .addFirst(
+                        new ProxyHeader(
+                                address -> {
+                                    AtomicLong requests = client.apply(address);
+                                    if (requests == null) {
+                                        account.drop();
+                                    } else {
+                                        account.belongTo(requests);
+                                        VertxInternals.setRemoteAddress(channel, address);
+                                    }
+                                }));
     }
 
     @Override

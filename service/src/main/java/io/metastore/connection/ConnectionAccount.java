@@ -31,7 +31,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
     private final IntObjectMap<UnfinishedMessage> requests = new IntObjectHashMap<>();
 
     /** The memory of all incomplete requests of the client, on any of its connections. */
-    private final AtomicLong clientRequests;
+    private AtomicLong clientRequests;
 
     private volatile long progressNanos;
     private long moved;
@@ -49,6 +49,11 @@ final class ConnectionAccount implements MessageMemory.Holder {
     void open() {
         memory.add(this);
         channel.closeFuture().addListener(done -> close());
+    }
+
+    /** A proxy has named the real client, before its first request. */
+    void belongTo(AtomicLong itsRequests) {
+        clientRequests = itsRequests;
     }
 
     /** Notes a request whose body, unlike that of gRPC, is one message whatever its bytes are. */

@@ -4,6 +4,7 @@ import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.limits.TenantProposer;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class TenantConnections {
     /** Time in which a refused client can read the reason. */
     private static final long REFUSED_MILLIS = 1000;
+
+    /** Time in which calls may finish. They may have to wait for a rate first. */
+    private static final long FINISHING_MILLIS = 4000;
 
     private final ClientConnections clients;
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
@@ -68,6 +72,35 @@ public final class TenantConnections {
     private static long calls(Channel channel) {
         Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
         return http2 == null ? 0 : http2.connection().numActiveStreams();
+    }
+
+    public boolean contains(Channel channel) {
+        return open.contains(channel);
+    }
+
+    /**
+     * Asks their clients to leave, without failing their calls.
+     *
+     * @param told runs when all have been asked
+     */
+    public void sendAway(Runnable told) {
+        List<Channel> all = List.copyOf(open);
+        var left = new AtomicInteger(all.size());
+        for (Channel channel : all) {
+            channel.eventLoop()
+                    .execute(
+                            () -> {
+                                sendAway(channel);
+                                if (left.decrementAndGet() == 0) {
+                                    told.run();
+                                }
+                            });
+        }
+    }
+
+    /** Event loop of the connection. */
+    public static void sendAway(Channel channel) {
+        ClientConnections.dismiss(channel, FINISHING_MILLIS);
     }
 
     /** Closes them at once, with all their calls. */

@@ -172,7 +172,9 @@ public final class EachTenant implements Health, AutoCloseable {
         }
         for (String name : gone) {
             Objects.requireNonNull(jobs.remove(name)).thread().cancel(true);
-            log.log("the tenant %s has been removed; what was copied of it stays".formatted(name));
+            log.log(
+                    "the tenant %s has been removed or has moved; what was copied of it stays"
+                            .formatted(name));
         }
     }
 

@@ -30,6 +30,7 @@ import io.metastore.api.raftkv.RaftKVServiceGrpc;
 import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantPlace;
 import io.metastore.api.tenant.TenantsGrpc;
 import io.metastore.client.grpc.Dialer;
 import io.metastore.client.grpc.Failover;
@@ -273,14 +274,18 @@ public final class Site implements AutoCloseable {
     }
 
     /**
-     * The tenants besides "default". There are none in etcd, in an older MetaStore, and for the
-     * client of a tenant.
+     * The tenants besides "default" whose data is here. There are none in etcd, in an older
+     * MetaStore, and for the client of a tenant.
      *
      * @param brief whether to leave out their certificates
      */
     public List<TenantInfo> tenants(boolean brief) {
         return repeat(() -> askTenants(brief)).getTenantsList().stream()
                 .filter(tenant -> !tenant.getName().endsWith(TenantNames.RESTORE))
+                .filter(
+                        tenant ->
+                                tenant.getPlace() == TenantPlace.HERE
+                                        || tenant.getPlace() == TenantPlace.LEAVING)
                 .toList();
     }
 

@@ -5,8 +5,11 @@ import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.BeginTenantRestoreRequest;
 import io.metastore.api.tenant.FinishTenantRestoreRequest;
 import io.metastore.api.tenant.GetTenantRequest;
+import io.metastore.api.tenant.ListRepeatableWritesRequest;
+import io.metastore.api.tenant.ListRepeatableWritesResponse;
 import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.api.tenant.ListTenantsResponse;
+import io.metastore.api.tenant.PlaceTenantRequest;
 import io.metastore.api.tenant.RemoveTenantRequest;
 import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.api.tenant.TenantResponse;
@@ -61,5 +64,17 @@ public final class TenantsGrpcService extends TenantsGrpc.TenantsImplBase {
     public void finishTenantRestore(
             FinishTenantRestoreRequest request, StreamObserver<TenantResponse> observer) {
         calls.unary(request, observer, tenants::finishRestore);
+    }
+
+    @Override
+    public void placeTenant(PlaceTenantRequest request, StreamObserver<TenantResponse> observer) {
+        calls.unary(request, observer, tenants::place);
+    }
+
+    @Override
+    public void listRepeatableWrites(
+            ListRepeatableWritesRequest request,
+            StreamObserver<ListRepeatableWritesResponse> observer) {
+        calls.unary(request, observer, tenants::repeatableWrites);
     }
 }

@@ -9,10 +9,12 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.impl.HttpServerRequestInternal;
 import io.vertx.core.http.impl.HttpServerRequestWrapper;
 import io.vertx.core.impl.ContextInternal;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.impl.RoutingContextDecorator;
 import io.vertx.ext.web.impl.RoutingContextInternal;
+import java.net.InetSocketAddress;
 
 /** The only class that knows Vert.x's internal types, which change with its major versions. */
 public final class VertxInternals {
@@ -25,6 +27,12 @@ public final class VertxInternals {
     /** Where Vert.x's own handler stands in the pipeline. */
     public static ChannelHandlerContext transport(HttpServerRequest request) {
         return ((ConnectionBase) request.connection()).channelHandlerContext();
+    }
+
+    /** The address that the requests of a new connection report. */
+    public static void setRemoteAddress(Channel channel, InetSocketAddress client) {
+        channel.attr(ConnectionBase.REMOTE_ADDRESS_OVERRIDE)
+                .set(SocketAddress.inetSocketAddress(client));
     }
 
     /** The context of the request's connection. Any thread. */

@@ -2,9 +2,14 @@ package io.metastore.node;
 
 import io.metastore.api.TenantNames;
 import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.tenant.ListRepeatableWritesResponse;
 import io.metastore.api.tenant.TenantLimits;
+import io.metastore.api.tenant.TenantPlace;
 import io.metastore.apply.Applier;
+import io.metastore.apply.retries.RetryTable;
 import io.metastore.command.TenantRecord;
+import io.metastore.engine.Snapshot;
+import io.metastore.lease.LeaseStore;
 import io.metastore.metrics.Buckets;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.AuditTrail;
@@ -212,7 +217,17 @@ public final class Tenant {
 
     /** In a standby, the primary decides when leases end and what is compacted. */
     private boolean isLedFromHere() {
-        return node.leadership().isSelf() && stores.standby().committed().getMode() == Mode.PRIMARY;
+        return node.leadership().isSelf()
+                && stores.standby().committed().getMode() == Mode.PRIMARY
+                && record().getPlace() != TenantPlace.LEAVING;
+    }
+
+    /** Until a move ends, its copy must be told from the source, which has the same cluster ID. */
+    private long siteId() {
+        TenantPlace place = record().getPlace();
+        return place == TenantPlace.COPYING || place == TenantPlace.ARRIVING
+                ? settings.identity().clusterId() ^ number()
+                : clusterId();
     }
 
     private WatchHub createWatchHub() {
@@ -317,7 +332,7 @@ public final class Tenant {
         var status =
                 new StandbyStatus(
                         stores,
-                        clusterId(),
+                        this::siteId,
                         settings.proposals().requestBytesMax(),
                         environment.wallMillis());
         status.logTo(environment.events(), node::isRecovering);
@@ -451,6 +466,13 @@ public final class Tenant {
 
     public KvService kv() {
         return kv;
+    }
+
+    /** A page of the writes that it remembers for {@link #repeatableWrites}. Blocks. */
+    public ListRepeatableWritesResponse rememberedWrites(long from) {
+        try (Snapshot state = stores.engine().snapshot()) {
+            return RetryTable.page(state, from, LeaseStore.clockMillis(state));
+        }
     }
 
     /** Writes that clients may send again. */

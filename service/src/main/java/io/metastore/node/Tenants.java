@@ -2,9 +2,12 @@ package io.metastore.node;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.tenant.TenantLimits;
+import io.metastore.api.tenant.TenantPlace;
 import io.metastore.apply.Applier;
 import io.metastore.apply.EntryResult;
+import io.metastore.command.Command;
 import io.metastore.command.TenantAuthority;
+import io.metastore.command.TenantChange;
 import io.metastore.command.TenantRecord;
 import io.metastore.metrics.Meters;
 import io.metastore.node.limits.TenantProposer;
@@ -34,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 public final class Tenants {
     /** How often rates are sampled, and sizes are compared with quotas. */
     static final long SAMPLE_MILLIS = 10_000;
+
+    /** How long the data of a tenant stays after it has moved to another cluster. */
+    private static final long GONE_SECONDS = 86_400;
 
     /** A register that has been committed, with its tenants. */
     public static final class Present {
@@ -66,6 +72,9 @@ public final class Tenants {
 
         /** Some of its clients may no longer be admitted. */
         default void restricted(Tenant tenant) {}
+
+        /** It has taken a step of a move. */
+        default void placed(Tenant tenant) {}
     }
 
     final TenantSums sums = new TenantSums();
@@ -143,6 +152,31 @@ public final class Tenants {
         for (Tenant tenant : all()) {
             tenant.counts().sample(nowNanos);
             tenant.maintenance().quotaWarning().tick();
+            if (node.leadership().isSelf()) {
+                discardIfLongGone(tenant.record());
+            }
+        }
+    }
+
+    /** After a failure, the next walk tries again. */
+    private void discardIfLongGone(TenantRecord tenant) {
+        long goneSeconds =
+                node.environment.wallMillis().getAsLong() / 1000 - tenant.getPlacedUnixSeconds();
+        if (tenant.getPlace() == TenantPlace.GONE && goneSeconds >= GONE_SECONDS) {
+            var change =
+                    TenantChange.newBuilder()
+                            .setAction(TenantChange.Action.DISCARD)
+                            .setValues(
+                                    TenantRecord.newBuilder()
+                                            .setName(tenant.getName())
+                                            .setIdSeed(tenant.getIdSeed()))
+                            .setExpectedPlace(TenantPlace.GONE)
+                            .setExpectedGeneration(tenant.getGeneration());
+            var unused =
+                    node.proposals()
+                            .submit(
+                                    Command.newBuilder().setTenantChange(change).build(),
+                                    Runnable::run);
         }
     }
 
@@ -205,6 +239,7 @@ public final class Tenants {
         Map<Integer, Tenant> ended = new HashMap<>(present.byNumber);
         Map<Integer, Tenant> next = new TreeMap<>();
         List<Tenant> restricted = new ArrayList<>();
+        List<Tenant> placed = new ArrayList<>();
         for (TenantRecord record : register.all()) {
             Tenant tenant = ended.remove(record.getNumber());
             if (tenant == null) {
@@ -213,6 +248,9 @@ public final class Tenants {
                 if (isRestricted(tenant.record(), record)) {
                     restricted.add(tenant);
                 }
+                if (tenant.record().getPlace() != record.getPlace()) {
+                    placed.add(tenant);
+                }
                 Objects.requireNonNull(tenant.scope).change(record);
                 limit(tenant);
             }
@@ -220,6 +258,7 @@ public final class Tenants {
         }
         present = new Present(register, new LinkedHashMap<>(next));
         restricted.forEach(tenant -> listeners.forEach(listener -> listener.restricted(tenant)));
+        placed.forEach(tenant -> listeners.forEach(listener -> listener.placed(tenant)));
         ended.values().forEach(this::end);
         if (register.isUsed()) {
             rows.sweep();

@@ -47,6 +47,7 @@ final class ServingRows {
             audit-log|text||EFFECTIVE|Writes a line for each change and each refused request, with its user and address, to this file or to stdout. The file is rotated as in log-rotation-config-json.
             max-connections|int 1 2147483647|10000|RELOADABLE|Maximum number of client connections to each URL that the member listens on.
             max-connections-per-address|int 1 2147483647|5000|RELOADABLE|Maximum number of those connections from one IP address.
+            proxy-protocol-from|list||EFFECTIVE|IP addresses or networks, such as 10.0.0.0/24, of balancers that may name the real client with the PROXY protocol. Limits and logs then use its address.
             max-open-calls|int 0 2147483647|0|RELOADABLE|Maximum number of gRPC calls in progress, including streams, for all clients together. 0 means 10000, plus one for every 64 KiB of heap.
             max-leases|int 0 2147483647|0|RELOADABLE|Maximum number of leases in the cluster. A member rejects further grants, but those that are under way may exceed it. 0 means no limit.
             max-tenants|int 0 100000|10000|RELOADABLE|Maximum number of tenants. This member adds no further ones.

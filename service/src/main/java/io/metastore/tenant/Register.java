@@ -83,7 +83,7 @@ public final class Register {
     /**
      * @param tenant null to remove the one with this number
      */
-    Register with(int number, @Nullable TenantRecord tenant) {
+    public Register with(int number, @Nullable TenantRecord tenant) {
         Map<Integer, TenantRecord> next = new TreeMap<>(byNumber);
         TenantRecord before = tenant == null ? next.remove(number) : next.put(number, tenant);
         Set<String> former = new LinkedHashSet<>(history.getFormerHostsList());

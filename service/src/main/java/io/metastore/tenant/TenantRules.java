@@ -1,6 +1,7 @@
 package io.metastore.tenant;
 
 import io.metastore.api.TenantNames;
+import io.metastore.api.tenant.TenantPlace;
 import io.metastore.command.TenantAuthority;
 import io.metastore.command.TenantChange;
 import io.metastore.command.TenantOutcome.Rejection;
@@ -78,7 +79,11 @@ public final class TenantRules {
                 change.getValues().toBuilder()
                         .setNumber(register.history().getLastNumber() + 1)
                         .build();
-        check(register, tenant, !change.getRootPassword().isEmpty());
+        // A copy gets its users later.
+        check(
+                register,
+                tenant,
+                !change.getRootPassword().isEmpty() || tenant.getPlace() == TenantPlace.COPYING);
         checkQuota(register, tenant, change.getQuotasBytesMax());
         return tenant;
     }
@@ -143,7 +148,11 @@ public final class TenantRules {
     private static void checkQuota(Register register, TenantRecord tenant, long bytesMax) {
         long others =
                 register.all().stream()
-                        .filter(other -> other.getNumber() != tenant.getNumber() && !isCopy(other))
+                        .filter(
+                                other ->
+                                        other.getNumber() != tenant.getNumber()
+                                                && !isCopy(other)
+                                                && other.getPlace() != TenantPlace.GONE)
                         .mapToLong(TenantRules::quota)
                         .sum();
         if (bytesMax > 0 && others + quota(tenant) > bytesMax) {

@@ -35,7 +35,8 @@ final class ImportCheckTest {
             var check =
                     new ImportCheck(
                             member.store.write(batch),
-                            StandbyState.newBuilder().setMode(StandbyState.Mode.STANDBY).build());
+                            StandbyState.newBuilder().setMode(StandbyState.Mode.STANDBY).build(),
+                            true);
             for (Changes.Builder step : steps) {
                 check.step(ImportStep.newBuilder().setChanges(step).build());
             }
@@ -76,7 +77,8 @@ final class ImportCheckTest {
         try (var batch = member.engine.begin()) {
             new ImportCheck(
                             member.store.write(batch),
-                            StandbyState.newBuilder().setMode(StandbyState.Mode.LOADING).build())
+                            StandbyState.newBuilder().setMode(StandbyState.Mode.LOADING).build(),
+                            true)
                     .step(ImportStep.newBuilder().setRow(row).build());
         }
     }

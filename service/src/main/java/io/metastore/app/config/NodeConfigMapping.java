@@ -56,6 +56,7 @@ public final class NodeConfigMapping {
                         LoggingMapping.from(values),
                         changed(given));
         NodeConfigRules.check(values, node);
+        var unused = ProxyAddresses.of(values);
         return node;
     }
 

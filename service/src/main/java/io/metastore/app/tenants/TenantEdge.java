@@ -102,6 +102,11 @@ public final class TenantEdge {
         root.get().handle(routing);
     }
 
+    /** Sends its clients away as a member does that stops, so that no call fails. */
+    void dismiss() {
+        connections.sendAway(rules::endEndless);
+    }
+
     /** Ends its connections and streams. */
     void close() {
         cluster.rules().end(rules);

@@ -4,6 +4,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.OwnHeaders;
 import io.metastore.api.TenantNames;
+import io.metastore.api.tenant.TenantPlace;
 import io.metastore.command.TenantRecord;
 import io.metastore.connection.ClientPipeline;
 import io.metastore.connection.TenantConnections;
@@ -41,9 +42,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import javax.net.ssl.ExtendedSSLSession;
-import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SNIServerName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,11 +86,17 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
     private final TenantEdge.Cluster cluster;
     private final Map<Tenant, TenantEdge> own = new ConcurrentHashMap<>();
     private final Map<Tenant, TenantEdge> entered = new ConcurrentHashMap<>();
+    private final MovingTenants moving = new MovingTenants();
 
     public TenantRouter(Node node, TenantTrust trust, TenantEdge.Cluster cluster) {
         this.node = node;
         this.trust = trust;
         this.cluster = cluster;
+        cluster.clients()
+                .turnAway(
+                        name ->
+                                MovingTenants.turnsAway(
+                                        node.tenants().present().register().atHost(plain(name))));
     }
 
     /** The interfaces that serve a request; null for those of "default". */
@@ -146,6 +150,16 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
                     present.register().isUsed() ? choose(binding, request, present) : node.tenant();
             binding.tenant = tenant.number();
             if (!tenant.isDefault()) {
+                if (!MovingTenants.serves(tenant) && !isFinishing(tenant, channel)) {
+                    if (moving.take(
+                            routing,
+                            tenant,
+                            () -> handle(routing),
+                            () -> node.tenants().present().numbered(tenant.number()) != null)) {
+                        return;
+                    }
+                    throw EtcdError.TENANT_GONE.exception();
+                }
                 admit(routing, channel, tenant, present);
             } else if (request.headers().contains(HEADER) && !SIGN_IN.contains(request.path())) {
                 enter(routing, channel);
@@ -158,15 +172,40 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
         routing.next();
     }
 
+    /** Whether a client has sent its request before it learnt that the tenant leaves. */
+    private boolean isFinishing(Tenant tenant, Channel channel) {
+        TenantEdge edge = own.get(tenant);
+        return edge != null
+                && edge.connections.contains(channel)
+                && MovingTenants.isPrimary(tenant);
+    }
+
+    /** Tells a move that its address leads here, even if the client is not admitted. */
+    private static void countArrival(Tenants.Present present, String host) {
+        TenantRecord named = present.register().atHost(host);
+        if (named != null && named.getPlace() == TenantPlace.ARRIVING) {
+            Objects.requireNonNull(present.numbered(named.getNumber())).counts().arrived();
+        }
+    }
+
     private Tenant choose(Binding binding, HttpServerRequest request, Tenants.Present present) {
         HostAndPort authority = request.authority();
         String host = authority == null ? "" : authority.host();
+        if (binding.tenant == TenantChoice.NONE) {
+            countArrival(present, plain(host));
+        }
         int number =
                 present.register().equals(binding.register) && host.equals(binding.host)
                         ? binding.tenant
                         : binding.client.among(
                                 present.register(),
-                                List.of(plain(serverName(request)), plain(host)),
+                                List.of(
+                                        plain(
+                                                request.isSSL()
+                                                        ? ClientPipeline.serverName(
+                                                                request.sslSession())
+                                                        : ""),
+                                        plain(host)),
                                 trust::isOfMembers);
         if (number == TenantChoice.NONE) {
             node.tenant().callers().gate().admit(RequestKind.STATUS);
@@ -185,17 +224,6 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
         binding.host = host;
         binding.tenant = number;
         return number == 0 ? node.tenant() : Objects.requireNonNull(present.numbered(number));
-    }
-
-    private static String serverName(HttpServerRequest request) {
-        if (request.isSSL() && request.sslSession() instanceof ExtendedSSLSession session) {
-            for (SNIServerName name : session.getRequestedServerNames()) {
-                if (name instanceof SNIHostName host) {
-                    return host.getAsciiName();
-                }
-            }
-        }
-        return "";
     }
 
     /** Without the dot that makes a name absolute. */
@@ -326,7 +354,17 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
     }
 
     @Override
+    public void placed(Tenant tenant) {
+        moving.release(tenant);
+        TenantEdge edge = own.get(tenant);
+        if (edge != null && MovingTenants.turnsAway(tenant.record())) {
+            edge.dismiss();
+        }
+    }
+
+    @Override
     public void ended(Tenant tenant) {
+        moving.release(tenant);
         restricted(tenant);
         Optional.ofNullable(entered.remove(tenant)).ifPresent(TenantEdge::close);
     }

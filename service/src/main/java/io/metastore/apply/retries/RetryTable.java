@@ -1,7 +1,10 @@
 package io.metastore.apply.retries;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.metastore.api.etcdserverpb.TxnResponse;
+import io.metastore.api.tenant.ListRepeatableWritesResponse;
+import io.metastore.api.tenant.RepeatableWrite;
 import io.metastore.apply.retries.RetryRows.Extent;
 import io.metastore.command.IdentifiedAnswer;
 import io.metastore.command.IdentifiedAnswer.Outcome;
@@ -33,6 +36,8 @@ public final class RetryTable {
 
     /** What remains at least when requests have been forgotten for their size. */
     private static final long NEARLY_FULL_BYTES = BYTES_MAX - (2 << 20);
+
+    private static final int PAGE_BYTES = 256 << 10;
 
     /** Expired requests that are removed for each new one. */
     private static final int EXPIRED_PER_REQUEST = 4;
@@ -104,13 +109,61 @@ public final class RetryTable {
 
     /** Remembers a request that has been carried out. */
     public void add(RequestIdentity identity, TxnResponse response) {
+        remember(identity, AnswerOutline.of(response));
+    }
+
+    /**
+     * Remembers a request that another cluster has carried out.
+     *
+     * @throws IllegalArgumentException if it cannot be decoded
+     */
+    public void add(RepeatableWrite write) {
+        remember(
+                RequestIdentity.newBuilder()
+                        .setId(write.getId())
+                        .setContent(write.getContent())
+                        .build(),
+                responseOf(write));
+    }
+
+    public static TxnResponse responseOf(RepeatableWrite write) {
+        try {
+            return TxnResponse.parseFrom(write.getResponse());
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("the response to a write is damaged", e);
+        }
+    }
+
+    /** The remembered requests from this number on, the oldest first. */
+    public static ListRepeatableWritesResponse page(View view, long from, long clockMillis) {
+        Extent extent = Extent.read(view);
+        var page = ListRepeatableWritesResponse.newBuilder();
+        long number = Math.max(from, extent.first());
+        for (long bytes = 0; number < extent.next() && bytes < PAGE_BYTES; number++) {
+            ByteString id =
+                    ByteString.copyFrom(view.get(Keyspace.META, RetryRows.orderKey(number)));
+            RememberedRequest request = RetryRows.request(view, id);
+            if (request != null
+                    && request.getNumber() == number
+                    && !isExpired(request, clockMillis)) {
+                page.addWritesBuilder()
+                        .setId(id)
+                        .setContent(request.getContent())
+                        .setResponse(request.getAnswer().toByteString());
+                bytes += request.getSerializedSize();
+            }
+        }
+        return page.setNext(number).setMore(number < extent.next()).build();
+    }
+
+    private void remember(RequestIdentity identity, TxnResponse outline) {
         Extent extent = Extent.read(batch);
         RememberedRequest request =
                 RememberedRequest.newBuilder()
                         .setNumber(extent.next())
                         .setClockMillis(clockMillis)
                         .setContent(identity.getContent())
-                        .setAnswer(AnswerOutline.of(response))
+                        .setAnswer(outline)
                         .build();
         RememberedRequest expired = RetryRows.request(batch, identity.getId());
         long expiredBytes = expired == null ? 0 : expired.getSerializedSize();

@@ -1,6 +1,7 @@
 package io.metastore.copy.follower;
 
 import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.api.tenant.RepeatableWrite;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.Site;
 import io.metastore.copy.feed.Feed;
@@ -8,10 +9,12 @@ import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.feed.PastEvents;
 import io.metastore.copy.feed.Users;
 import io.metastore.feed.Changes;
+import io.metastore.feed.ImportStep;
 import io.metastore.feed.Position;
 import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Copies what a standby lacks at the end of a switch. Any failure ends it. Used by one thread. */
 public final class LastChanges implements AutoCloseable {
@@ -56,6 +59,11 @@ public final class LastChanges implements AutoCloseable {
             epoch.primaryIsAt(feed.clusterRevision());
         }
         return flush();
+    }
+
+    /** Passes on writes that the clients of the source may repeat at the target. */
+    public void remember(List<RepeatableWrite> writes) {
+        writes.forEach(write -> epoch.send(ImportStep.newBuilder().setRepeatable(write).build()));
     }
 
     /** Waits until the standby has all that was sent. */

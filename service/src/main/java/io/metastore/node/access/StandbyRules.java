@@ -18,6 +18,8 @@ import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.BeginTenantRestoreRequest;
 import io.metastore.api.tenant.FinishTenantRestoreRequest;
+import io.metastore.api.tenant.ListRepeatableWritesRequest;
+import io.metastore.api.tenant.PlaceTenantRequest;
 import io.metastore.api.tenant.RemoveTenantRequest;
 import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.apply.TxnReads;
@@ -39,6 +41,8 @@ final class StandbyRules {
                     RemoveTenantRequest.class,
                     BeginTenantRestoreRequest.class,
                     FinishTenantRestoreRequest.class,
+                    PlaceTenantRequest.class,
+                    ListRepeatableWritesRequest.class,
                     ImportRequest.class,
                     FinishUpgradeRequest.class,
                     DowngradeRequest.class,

@@ -10,6 +10,8 @@ public final class TenantCounts {
     final LongAdder reads = new LongAdder();
     final LongAdder delays = new LongAdder();
     final LongAdder refusals = new LongAdder();
+    final AtomicInteger requests = new AtomicInteger();
+    private final AtomicInteger arrivals = new AtomicInteger();
     private final AtomicInteger connections = new AtomicInteger();
 
     /** The counts at one moment. */
@@ -44,6 +46,11 @@ public final class TenantCounts {
         refusals.increment();
     }
 
+    /** A connection has come by a host name of the tenant, which is moving here. */
+    public void arrived() {
+        arrivals.incrementAndGet();
+    }
+
     /** Those who accept and close connections keep it up. */
     public AtomicInteger connections() {
         return connections;
@@ -65,6 +72,9 @@ public final class TenantCounts {
 
     /** The rates of the last interval, and the connections now. */
     public TenantLoad.Builder load() {
-        return rates.toBuilder().setConnections(connections.get());
+        return rates.toBuilder()
+                .setConnections(connections.get())
+                .setRequests(requests.get())
+                .setArrivals(arrivals.get());
     }
 }

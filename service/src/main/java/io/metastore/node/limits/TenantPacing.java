@@ -24,7 +24,9 @@ import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.BeginTenantRestoreRequest;
 import io.metastore.api.tenant.FinishTenantRestoreRequest;
 import io.metastore.api.tenant.GetTenantRequest;
+import io.metastore.api.tenant.ListRepeatableWritesRequest;
 import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.PlaceTenantRequest;
 import io.metastore.api.tenant.RemoveTenantRequest;
 import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.api.tenant.TenantLimits;
@@ -85,7 +87,9 @@ public final class TenantPacing implements Pacing {
                     SetTenantRequest.class,
                     RemoveTenantRequest.class,
                     BeginTenantRestoreRequest.class,
-                    FinishTenantRestoreRequest.class);
+                    FinishTenantRestoreRequest.class,
+                    PlaceTenantRequest.class,
+                    ListRepeatableWritesRequest.class);
 
     private static final Set<Class<? extends Message>> OF_ADMINISTRATOR =
             Set.of(ChangeModeRequest.class, ImportRequest.class);
@@ -147,6 +151,19 @@ public final class TenantPacing implements Pacing {
                 || (!caller.hasEntered() && OF_ADMINISTRATOR.contains(request.getClass()))) {
             throw EtcdError.NOT_FOR_TENANTS.exception();
         }
+        CompletionStage<T> result = pace(request, kind, caller, operation);
+        if (caller.hasEntered()) {
+            return result;
+        }
+        counts.requests.incrementAndGet();
+        return result.whenComplete((response, failure) -> counts.requests.decrementAndGet());
+    }
+
+    private <T> CompletionStage<T> pace(
+            Message request,
+            RequestKind kind,
+            Caller caller,
+            Supplier<CompletionStage<T>> operation) {
         TenantLimits now = limits.get();
         // Even a list of alarms goes through the log.
         if (kind == RequestKind.WRITE || request instanceof AlarmRequest) {

@@ -26,12 +26,12 @@ public final class StandbyStatus {
     private static final int OVERHEAD_BYTES = 64;
 
     private final Stores stores;
-    private final long clusterId;
+    private final LongSupplier clusterId;
     private final int importBytesMax;
     private final LongSupplier wallMillis;
 
     public StandbyStatus(
-            Stores stores, long clusterId, int requestBytesMax, LongSupplier wallMillis) {
+            Stores stores, LongSupplier clusterId, int requestBytesMax, LongSupplier wallMillis) {
         this.stores = stores;
         this.clusterId = clusterId;
         this.importBytesMax =
@@ -79,7 +79,7 @@ public final class StandbyStatus {
                                     < FOLLOWING_MILLIS);
         }
         var users = stores.auth().state();
-        return status.setClusterId(clusterId)
+        return status.setClusterId(clusterId.getAsLong())
                 .setAuthRevision(users.revision())
                 .setAuthEnabled(users.isEnabled())
                 .setImportBytesMax(stores.level().isAtLeast(Level.STANDBY) ? importBytesMax : 0)

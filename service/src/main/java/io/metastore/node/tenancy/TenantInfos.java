@@ -24,6 +24,9 @@ final class TenantInfos {
                 TenantInfo.newBuilder()
                         .setName(record.getName())
                         .setClusterId(tenant.clusterId())
+                        .setPlace(record.getPlace())
+                        .setGeneration(record.getGeneration())
+                        .setOtherCluster(record.getOtherCluster())
                         .setSizeBytes(tenant.guards().stateBytes())
                         .setKeys(tenant.keyCount())
                         .setRevision(tenant.revision())
@@ -67,6 +70,8 @@ final class TenantInfos {
                 .setRefusalsPerSecond(one.getRefusalsPerSecond() + other.getRefusalsPerSecond())
                 .setWatchers(one.getWatchers() + other.getWatchers())
                 .setConnections(one.getConnections() + other.getConnections())
+                .setRequests(one.getRequests() + other.getRequests())
+                .setArrivals(one.getArrivals() + other.getArrivals())
                 .build();
     }
 }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.metastore.api.TenantLimit;
 import io.metastore.api.TenantNames;
+import io.metastore.api.tenant.PlaceTenantRequest;
+import io.metastore.api.tenant.TenantLimits;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.command.TenantAuthority;
 import io.metastore.command.TenantChange;
@@ -88,6 +90,29 @@ final class TenantInput {
             }
         }
         return change;
+    }
+
+    /** Adds the copy of a tenant that moves here. */
+    TenantChange.Builder copy(PlaceTenantRequest request) {
+        TenantChange.Builder change = change(newName(request.getName()), request.getSettings());
+        for (String host : change.getValues().getHostsList()) {
+            if (trust.lacksName(host)) {
+                throw invalid(
+                        "hosts",
+                        "the certificate of this member is not for %s, so the clients would reject it"
+                                .formatted(host));
+            }
+        }
+        TenantLimits given = change.getValues().getLimits();
+        change.getValuesBuilder().setLimits(TenantLimit.defaults().toBuilder().mergeFrom(given));
+        return change.setAction(TenantChange.Action.ADD);
+    }
+
+    static String otherCluster(String name) {
+        if (!name.isEmpty() && !TenantNames.isClusterName(name)) {
+            throw invalid("otherCluster", quoted(name) + " " + TenantNames.CLUSTER_NAME_RULE);
+        }
+        return name;
     }
 
     private List<String> hosts(TenantSettings settings) {

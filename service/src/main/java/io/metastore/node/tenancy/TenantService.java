@@ -8,13 +8,17 @@ import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.BeginTenantRestoreRequest;
 import io.metastore.api.tenant.FinishTenantRestoreRequest;
 import io.metastore.api.tenant.GetTenantRequest;
+import io.metastore.api.tenant.ListRepeatableWritesRequest;
+import io.metastore.api.tenant.ListRepeatableWritesResponse;
 import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.api.tenant.ListTenantsResponse;
+import io.metastore.api.tenant.PlaceTenantRequest;
 import io.metastore.api.tenant.RemoveTenantRequest;
 import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.api.tenant.TenantLoad;
+import io.metastore.api.tenant.TenantPlace;
 import io.metastore.api.tenant.TenantResponse;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
@@ -174,6 +178,55 @@ public final class TenantService {
                                         request.getName(),
                                         seedOf(request.getClusterId())),
                                 caller));
+    }
+
+    public CompletionStage<TenantResponse> place(PlaceTenantRequest request, Caller caller) {
+        return caller.changing(
+                request,
+                PermissionCheck::root,
+                () -> {
+                    TenantChange.Builder change =
+                            request.getPlace() == TenantPlace.COPYING && !request.getDiscard()
+                                    ? input.copy(request)
+                                            .setQuotasBytesMax(
+                                                    quotasBytesMax(request.getOvercommit()))
+                                            .setTenantsMax(
+                                                    parts.settings().values().count("max-tenants"))
+                                    : change(
+                                            request.getDiscard() ? Action.DISCARD : Action.PLACE,
+                                            request.getName(),
+                                            0);
+                    change.setExpectedPlaceValue(request.getExpectedPlaceValue())
+                            .setExpectedGeneration(request.getExpectedGeneration())
+                            .getValuesBuilder()
+                            .setIdSeed(seedOf(request.getClusterId()))
+                            .setPlaceValue(request.getPlaceValue())
+                            .setGeneration(request.getGeneration())
+                            .setOtherCluster(TenantInput.otherCluster(request.getOtherCluster()))
+                            .setPlacedUnixSeconds(
+                                    parts.environment().wallMillis().getAsLong() / 1000);
+                    if (change.getValues().getIdSeed() == 0) {
+                        throw TenantInput.invalid(
+                                "clusterId", "it is missing, or is that of this cluster");
+                    }
+                    return propose(change, caller);
+                });
+    }
+
+    public CompletionStage<ListRepeatableWritesResponse> repeatableWrites(
+            ListRepeatableWritesRequest request, Caller caller) {
+        return caller.permitted(
+                request,
+                PermissionCheck::root,
+                () ->
+                        // A page from a member that is behind would lack the last writes.
+                        parts.reads()
+                                .linearizable(caller.executor())
+                                .thenCompose(point -> found(request.getName(), caller))
+                                .thenApplyAsync(
+                                        tenant -> tenant.rememberedWrites(request.getFrom()),
+                                        parts.environment().executors().workers())
+                                .whenCompleteAsync((page, failure) -> {}, caller.executor()));
     }
 
     private static TenantChange.Builder change(Action action, String name, long seed) {
@@ -378,8 +431,7 @@ public final class TenantService {
                                             if (!request.getBrief() && !all.isEmpty()) {
                                                 return withLoads(all, caller);
                                             }
-                                            ListTenantsResponse.Builder response =
-                                                    ListTenantsResponse.newBuilder();
+                                            ListTenantsResponse.Builder response = listing();
                                             all.forEach(
                                                     tenant ->
                                                             response.addTenants(
@@ -387,6 +439,10 @@ public final class TenantService {
                                             return CompletableFuture.completedFuture(
                                                     response.build());
                                         }));
+    }
+
+    private ListTenantsResponse.Builder listing() {
+        return ListTenantsResponse.newBuilder().setQuotaBytes(quotasBytesMax(false));
     }
 
     private CompletionStage<ListTenantsResponse> withLoads(List<Tenant> tenants, Caller caller) {
@@ -402,8 +458,7 @@ public final class TenantService {
                 // A thousand certificates take too long for an event loop.
                 .thenApplyAsync(
                         missing -> {
-                            ListTenantsResponse.Builder response =
-                                    ListTenantsResponse.newBuilder().addAllMissing(missing);
+                            ListTenantsResponse.Builder response = listing().addAllMissing(missing);
                             tenants.forEach(
                                     tenant ->
                                             response.addTenants(

@@ -230,6 +230,14 @@ public final class ConnectionOptions {
                 .download(endpoint.orWithTls(tls.areGiven()), path, authorization);
     }
 
+    /**
+     * Sends a request to an address as a client does that uses this host name, and ignores the
+     * response.
+     */
+    public void knock(Endpoint address, String host) throws IOException {
+        new MemberPages(tls, (int) dialTimeout.toMillis()).knock(address, host);
+    }
+
     /** Creates a connection, which opens with the first request. */
     public Connection connect(Endpoint endpoint) {
         var network = new NioEventLoopGroup(1, new DefaultThreadFactory("connection", true));

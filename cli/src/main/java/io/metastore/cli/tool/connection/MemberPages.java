@@ -6,12 +6,17 @@ import io.netty.handler.ssl.JdkSslContext;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import javax.net.ssl.HttpsURLConnection;
 
 /** Reads pages that members serve over HTTP, such as their metrics. */
 final class MemberPages {
     private static final int TEMPORARY_REDIRECT = 307;
+    private static final int KNOCK_MILLIS = 50;
     private static final String ONLY_GRPC =
             "it serves only gRPC here, and HTTP at its --listen-client-http-urls";
 
@@ -43,6 +48,32 @@ final class MemberPages {
         }
         try (InputStream file = response.getInputStream()) {
             return file.readAllBytes();
+        }
+    }
+
+    /** HTTP's client cannot name another host than the one that it connects to. */
+    void knock(Endpoint address, String host) throws IOException {
+        try (var plain = new Socket()) {
+            plain.connect(new InetSocketAddress(address.host(), address.port()), timeoutMillis);
+            plain.setSoTimeout(timeoutMillis);
+            Socket socket = plain;
+            if (address.usesTls() && tls.context() instanceof JdkSslContext context) {
+                socket =
+                        context.context()
+                                .getSocketFactory()
+                                .createSocket(plain, host, address.port(), true);
+            }
+            socket.getOutputStream()
+                    .write(
+                            "GET /version HTTP/1.1\r\nHost: %s\r\n\r\n"
+                                    .formatted(host)
+                                    .getBytes(StandardCharsets.US_ASCII));
+            plain.setSoTimeout(KNOCK_MILLIS);
+            try {
+                var unused = socket.getInputStream().read();
+            } catch (SocketTimeoutException held) {
+                // The request has arrived, and waits.
+            }
         }
     }
 

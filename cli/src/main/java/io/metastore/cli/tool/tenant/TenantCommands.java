@@ -10,6 +10,7 @@ import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.RemoveTenantRequest;
 import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantPlace;
 import io.metastore.api.tenant.TenantResponse;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.api.tenant.TenantsGrpc;
@@ -27,15 +28,25 @@ import io.metastore.cli.tool.connection.ClusterConnection;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.connection.TenantCalls;
+import io.metastore.cli.tool.pool.Addresses;
+import io.metastore.cli.tool.pool.Pool;
+import io.metastore.cli.tool.pool.Survey;
 import io.metastore.result.TenantJson;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Adds, shows, changes and removes tenants. */
 public final class TenantCommands {
     public static final Flag YES = Flag.bool("yes", "Do not ask.").or('y');
+
+    private static final Flag CLUSTER =
+            Flag.text(
+                    "cluster",
+                    "With --pool: this cluster, in place of the one with the tenant, or with most free quota.");
 
     private static final String ABOUT =
             """
@@ -55,8 +66,9 @@ public final class TenantCommands {
 
     /**
      * @param restore needs libraries that this module lacks
+     * @param move likewise
      */
-    public static Command command(Command restore) {
+    public static Command command(Command restore, Command move) {
         return Command.group(
                         "tenant",
                         "Manages tenants: many separate stores in one cluster.",
@@ -111,7 +123,9 @@ public final class TenantCommands {
                                 .examples(
                                         "snapshot save acme.db --tenant acme",
                                         "tenant remove acme"),
-                        restore)
+                        restore,
+                        move)
+                .with(Pool.FLAG, CLUSTER, Addresses.COMMAND)
                 .with(Form.FLAG)
                 .with(ConnectionFlags.OF_TOOLS)
                 .explained(ABOUT);
@@ -119,12 +133,119 @@ public final class TenantCommands {
 
     /** The connection of the administrator. These commands name their tenant themselves. */
     public static ConnectionOptions options(Invocation call) {
-        return ConnectionOptions.of(call.arguments()).inTenant("");
+        return homeOfTenant(call).options();
+    }
+
+    /** The cluster that a command concerns. Outside a pool, it has no name and no addresses. */
+    private record Home(ConnectionOptions options, String name, @Nullable Addresses addresses) {
+        /** Makes the addresses follow a change of the host names. */
+        void rename(String tenant, List<String> before, List<String> after) {
+            if (addresses != null) {
+                List<String> former =
+                        before.stream()
+                                .filter(host -> !after.contains(host))
+                                .filter(
+                                        host ->
+                                                List.of("", name)
+                                                        .contains(addresses.clusterOf(host)))
+                                .toList();
+                addresses.follow(tenant, former, "");
+                addresses.follow(tenant, after, name);
+            }
+        }
+    }
+
+    private static Home home(Invocation call, Function<Survey, String> choice) {
+        Pool pool = Pool.of(call.arguments());
+        String named = call.arguments().text(CLUSTER.name());
+        if (pool == null) {
+            if (!named.isEmpty() || call.arguments().isGiven(Addresses.COMMAND.name())) {
+                throw new ToolUsageException("--cluster and --address-command need --pool");
+            }
+            return new Home(ConnectionOptions.of(call.arguments()).inTenant(""), "", null);
+        }
+        String cluster = choice.apply(pool.survey(true));
+        return new Home(pool.options(cluster), cluster, Addresses.of(pool, call));
+    }
+
+    private static Home homeOfTenant(Invocation call) {
+        String named = call.arguments().text(CLUSTER.name());
+        return home(
+                call,
+                survey ->
+                        named.isEmpty() ? survey.owner(call.arguments().word(0)).cluster() : named);
+    }
+
+    /** No cluster can know the names and host names of the others. */
+    private static void requireFree(
+            Invocation call, Survey survey, String name, TenantSettings settings) {
+        Addresses addresses = Addresses.of(Objects.requireNonNull(Pool.of(call.arguments())), call);
+        for (String host : settings.getHosts().getValuesList()) {
+            String cluster = addresses.clusterOf(host);
+            if (survey.failures().containsKey(cluster)) {
+                throw new ToolFailure(
+                        "--host: %s leads to the cluster %s, which does not respond"
+                                .formatted(host, cluster));
+            }
+            survey.claims().values().stream()
+                    .flatMap(List::stream)
+                    .filter(
+                            claim ->
+                                    claim.hasTheData()
+                                            && !claim.tenant().getName().equals(name)
+                                            && hosts(claim.tenant()).contains(host))
+                    .forEach(
+                            claim -> {
+                                throw new ToolFailure(
+                                        "--host: %s belongs to the tenant %s in the cluster %s"
+                                                .formatted(
+                                                        host,
+                                                        claim.tenant().getName(),
+                                                        claim.cluster()));
+                            });
+        }
+    }
+
+    private static List<String> hosts(TenantInfo tenant) {
+        return tenant.getSettings().getHosts().getValuesList();
+    }
+
+    private static String placeFor(Invocation call, Survey survey, AddTenantRequest request) {
+        if (request.getSettings().getHosts().getValuesCount() == 0) {
+            throw new ToolUsageException(
+                    "--host: in a pool, a tenant needs a host name, which stays when it moves");
+        }
+        for (Survey.Claim claim : survey.claims(request.getName())) {
+            if (claim.hasTheData()
+                    || survey.failures().containsKey(claim.tenant().getOtherCluster())) {
+                throw new ToolFailure(
+                        "name: the tenant %s exists already, in the cluster %s"
+                                .formatted(
+                                        request.getName(),
+                                        claim.hasTheData()
+                                                ? claim.cluster()
+                                                : claim.tenant().getOtherCluster()));
+            }
+        }
+        requireFree(call, survey, request.getName(), request.getSettings());
+        String named = call.arguments().text(CLUSTER.name());
+        String cluster = named.isEmpty() ? survey.emptiest() : named;
+        survey.silences()
+                .forEach(
+                        silence ->
+                                call.console()
+                                        .error(
+                                                "warning: the name may be taken, because "
+                                                        + silence));
+        return cluster;
     }
 
     /** Sends one request. */
     public static <T> T send(Invocation call, Function<TenantsBlockingStub, T> request) {
-        ConnectionOptions options = options(call);
+        return send(options(call), request);
+    }
+
+    private static <T> T send(ConnectionOptions options, Function<TenantsBlockingStub, T> request) {
         try (ClusterConnection cluster = ClusterConnection.open(options)) {
             try {
                 return request.apply(
@@ -179,13 +300,16 @@ public final class TenantCommands {
                         .setSettings(TenantFlags.read(flags))
                         .setRootPassword(TenantFlags.password(flags, "root-password-file"))
                         .setOvercommit(flags.isOn("overcommit"));
-        TenantResponse added = send(call, tenants -> tenants.addTenant(request.build()));
+        Home home = home(call, survey -> placeFor(call, survey, request.build()));
+        TenantResponse added = send(home.options(), tenants -> tenants.addTenant(request.build()));
+        home.rename(request.getName(), List.of(), hosts(added.getTenant()));
         return print(
                 call,
                 added,
-                "Added the tenant %s with a quota of %s.\n"
+                "Added the tenant %s%s with a quota of %s.\n"
                         .formatted(
                                 request.getName(),
+                                home.name().isEmpty() ? "" : " to the cluster " + home.name(),
                                 TenantText.limit(
                                         TenantLimit.QUOTA_BYTES,
                                         added.getTenant()
@@ -205,16 +329,34 @@ public final class TenantCommands {
                         .setName(flags.word(0))
                         .setSettings(settings)
                         .setOvercommit(flags.isOn("overcommit"));
-        return print(
-                call,
-                send(call, tenants -> tenants.setTenant(request.build())),
-                "Changed the tenant %s.\n".formatted(request.getName()));
+        String named = flags.text(CLUSTER.name());
+        Home home =
+                home(
+                        call,
+                        survey -> {
+                            requireFree(call, survey, request.getName(), settings);
+                            return named.isEmpty()
+                                    ? survey.owner(request.getName()).cluster()
+                                    : named;
+                        });
+        boolean renames = settings.hasHosts() && home.addresses() != null;
+        List<String> before = renames ? hosts(get(call, home).getTenant()) : List.of();
+        TenantResponse changed =
+                send(home.options(), tenants -> tenants.setTenant(request.build()));
+        if (renames) {
+            home.rename(request.getName(), before, hosts(changed.getTenant()));
+        }
+        return print(call, changed, "Changed the tenant %s.\n".formatted(request.getName()));
     }
 
     /** The tenant that the first argument names. */
     public static TenantResponse get(Invocation call) {
+        return get(call, homeOfTenant(call));
+    }
+
+    private static TenantResponse get(Invocation call, Home home) {
         return send(
-                call,
+                home.options(),
                 tenants ->
                         tenants.getTenant(
                                 GetTenantRequest.newBuilder()
@@ -223,13 +365,12 @@ public final class TenantCommands {
     }
 
     private static int show(Invocation call) {
-        TenantResponse found = get(call);
-        return print(call, found, TenantText.details(found.getTenant()));
+        Home home = homeOfTenant(call);
+        TenantResponse found = get(call, home);
+        return print(call, found, TenantText.details(found.getTenant(), home.name()));
     }
 
     private static int list(Invocation call) {
-        ListTenantsResponse all =
-                send(call, tenants -> tenants.listTenants(ListTenantsRequest.getDefaultInstance()));
         ToDoubleFunction<TenantInfo> figure =
                 switch (Order.valueOf(call.arguments().text("sort"))) {
                     case name -> tenant -> 0;
@@ -237,10 +378,14 @@ public final class TenantCommands {
                     case writes -> tenant -> tenant.getLoad().getWritesPerSecond();
                     case reads -> tenant -> tenant.getLoad().getReadsPerSecond();
                 };
-        List<TenantInfo> sorted =
-                all.getTenantsList().stream()
-                        .sorted(Comparator.comparingDouble(figure).reversed())
-                        .toList();
+        Comparator<TenantInfo> order = Comparator.comparingDouble(figure).reversed();
+        Pool pool = Pool.of(call.arguments());
+        if (pool != null && !call.arguments().isGiven(CLUSTER.name())) {
+            return PoolListing.print(call, pool.survey(false), order);
+        }
+        ListTenantsResponse all =
+                send(call, tenants -> tenants.listTenants(ListTenantsRequest.getDefaultInstance()));
+        List<TenantInfo> sorted = all.getTenantsList().stream().sorted(order).toList();
         all.getMissingList()
                 .forEach(
                         member ->
@@ -262,13 +407,14 @@ public final class TenantCommands {
                     .print(
                             sorted.isEmpty()
                                     ? "There is no tenant besides default. Add one with metastore tenant add.\n"
-                                    : TenantText.table(sorted));
+                                    : TenantText.table(sorted, List.of()));
         }
         return ExitCode.OK;
     }
 
     private static int remove(Invocation call) {
-        TenantInfo tenant = get(call).getTenant();
+        Home home = homeOfTenant(call);
+        TenantInfo tenant = get(call, home).getTenant();
         confirm(
                 call,
                 "This deletes the tenant %s for good: %s. It has %d open connections."
@@ -280,7 +426,11 @@ public final class TenantCommands {
                 RemoveTenantRequest.newBuilder()
                         .setName(tenant.getName())
                         .setClusterId(tenant.getClusterId());
-        TenantResponse removed = send(call, tenants -> tenants.removeTenant(request.build()));
+        TenantResponse removed =
+                send(home.options(), tenants -> tenants.removeTenant(request.build()));
+        if (tenant.getPlace() == TenantPlace.HERE) {
+            home.rename(tenant.getName(), hosts(tenant), List.of());
+        }
         return print(
                 call,
                 removed,

@@ -57,6 +57,16 @@ public final class TenantText {
     }
 
     private static String state(TenantInfo tenant) {
+        return switch (tenant.getPlace()) {
+            case COPYING -> "being copied from " + tenant.getOtherCluster();
+            case ARRIVING -> "arriving from " + tenant.getOtherCluster();
+            case LEAVING -> "leaving for " + tenant.getOtherCluster();
+            case GONE -> "moved to " + tenant.getOtherCluster();
+            case HERE, UNRECOGNIZED -> condition(tenant);
+        };
+    }
+
+    private static String condition(TenantInfo tenant) {
         List<String> states = new ArrayList<>(tenant.getAlarmsList());
         if (!tenant.getMode().equals("primary")) {
             states.add(tenant.getMode());
@@ -73,14 +83,18 @@ public final class TenantText {
         return states.isEmpty() ? "ok" : String.join(", ", states);
     }
 
-    private static String rate(double perSecond) {
+    static String rate(double perSecond) {
         return String.format(
                 Locale.ROOT, perSecond > 0 && perSecond < 10 ? "%.1f" : "%.0f", perSecond);
     }
 
-    static String table(List<TenantInfo> tenants) {
-        var table =
-                new TextTable(
+    /**
+     * @param clusters that of each tenant; empty outside a pool
+     */
+    static String table(List<TenantInfo> tenants, List<String> clusters) {
+        List<List<Object>> rows = new ArrayList<>();
+        rows.add(
+                List.of(
                         "name",
                         "reached by",
                         "keys",
@@ -90,7 +104,7 @@ public final class TenantText {
                         "writes/s",
                         "reads/s",
                         "watchers",
-                        "state");
+                        "state"));
         for (TenantInfo tenant : tenants) {
             List<String> ways =
                     new ArrayList<>(
@@ -101,22 +115,31 @@ public final class TenantText {
                 ways.add("certificate");
             }
             TenantLoad load = tenant.getLoad();
-            table.row(
-                    tenant.getName(),
-                    ways.isEmpty() ? "--tenant" : String.join(", ", ways),
-                    tenant.getKeys(),
-                    ByteSize.text(tenant.getSizeBytes()),
-                    exact(tenant.getSettings().getLimits().getQuotaBytes()),
-                    used(tenant),
-                    rate(load.getWritesPerSecond()),
-                    rate(load.getReadsPerSecond()),
-                    load.getWatchers(),
-                    state(tenant));
+            rows.add(
+                    List.of(
+                            tenant.getName(),
+                            ways.isEmpty() ? "--tenant" : String.join(", ", ways),
+                            tenant.getKeys(),
+                            ByteSize.text(tenant.getSizeBytes()),
+                            exact(tenant.getSettings().getLimits().getQuotaBytes()),
+                            used(tenant),
+                            rate(load.getWritesPerSecond()),
+                            rate(load.getReadsPerSecond()),
+                            load.getWatchers(),
+                            state(tenant)));
         }
-        return table.toString();
+        List<List<String>> texts = new ArrayList<>();
+        for (List<Object> row : rows) {
+            List<String> cells = new ArrayList<>(row.stream().map(Object::toString).toList());
+            if (!clusters.isEmpty()) {
+                cells.add(1, texts.isEmpty() ? "cluster" : clusters.get(texts.size() - 1));
+            }
+            texts.add(cells);
+        }
+        return TextTable.of(texts, false);
     }
 
-    static String details(TenantInfo tenant) {
+    static String details(TenantInfo tenant, String cluster) {
         var text = new StringBuilder();
         BiConsumer<String, Object> line =
                 (name, value) ->
@@ -126,6 +149,9 @@ public final class TenantText {
                                                 name, ControlCharacters.escaped(value.toString())));
         TenantLoad load = tenant.getLoad();
         line.accept("Tenant", tenant.getName());
+        if (!cluster.isEmpty()) {
+            line.accept("Cluster", cluster);
+        }
         line.accept("State", state(tenant));
         line.accept("Cluster ID", Long.toHexString(tenant.getClusterId()));
         tenant.getSettings().getHosts().getValuesList().forEach(host -> line.accept("Host", host));

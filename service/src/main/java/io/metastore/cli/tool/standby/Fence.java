@@ -19,6 +19,14 @@ interface Fence {
         return 0;
     }
 
+    /** Does what must come just before the pause, while the copy stays close. */
+    default void prepare(LastChanges copy, Runnable check) throws FeedBreak, IOException {}
+
+    /** Whether the switch tells the user about the two clusters, or leaves that to its caller. */
+    default boolean isAnnounced() {
+        return true;
+    }
+
     /** No write is acknowledged afterwards. */
     void close();
 

@@ -80,7 +80,7 @@ final class Switch {
                 }
             }
         } catch (GivenUp | FeedBreak | Epoch.Rejected e) {
-            console.error("the switch has failed: " + e.getMessage());
+            console.error("the %s has failed: %s".formatted(name(), e.getMessage()));
             return undo(ExitCode.FAILURE);
         }
     }
@@ -102,6 +102,7 @@ final class Switch {
             copy.open();
             // The slow parts come before the pause: connections, the list of leases, the users.
             copy.catchUp(this::checkTime);
+            fence.prepare(copy, this::checkTime);
             if (!paused) {
                 paused = true;
                 pausedNanos = System.nanoTime();
@@ -133,6 +134,10 @@ final class Switch {
                 .changeMode(Site.change(Action.PROMOTE, all).setRevision(all.getRevision()));
     }
 
+    private String name() {
+        return fence.isAnnounced() ? "switch" : "move";
+    }
+
     private void checkTime() {
         if (System.nanoTime() - fence.waitedNanos() - deadlineNanos > 0) {
             throw new GivenUp("--timeout has passed: " + lastFailure);
@@ -140,6 +145,9 @@ final class Switch {
     }
 
     private int switched(StandbyStatusResponse target) {
+        if (!fence.isAnnounced()) {
+            return ExitCode.OK;
+        }
         String pause =
                 paused
                         ? " Writes paused for %d ms."
@@ -169,13 +177,15 @@ final class Switch {
                     });
         } catch (ExplainedFailure | GivenUp e) {
             console.error(
-                    "cannot undo the switch: %s\nWrites may be blocked. Repeat the command to finish it, or add --abort to undo it."
-                            .formatted(e.getMessage()));
+                    "cannot undo the %s: %s\nWrites may be blocked. Repeat the command to finish it, or add --abort to undo it."
+                            .formatted(name(), e.getMessage()));
             return BLOCKED;
         }
-        console.print(
-                "%s takes writes, and %s is its standby.\n"
-                        .formatted(sites.source(), sites.target()));
+        if (fence.isAnnounced()) {
+            console.print(
+                    "%s takes writes, and %s is its standby.\n"
+                            .formatted(sites.source(), sites.target()));
+        }
         return undone;
     }
 }

@@ -1,0 +1,115 @@
+package io.metastore.cli.tool.pool;
+
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.Console;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.text.Reasons;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Makes the host names of tenants lead to their clusters: with HAProxy, a command, or both. */
+public record Addresses(PoolFile pool, String command, Console console) {
+    public static final Flag COMMAND =
+            Flag.text(
+                    "address-command",
+                    "A shell command that makes $METASTORE_HOSTS lead to $METASTORE_CLUSTER, in place of that in the pool's file.");
+
+    private static final long COMMAND_MINUTES_MAX = 5;
+
+    public static Addresses of(Pool pool, Invocation call) {
+        String given = call.arguments().text(COMMAND.name());
+        return new Addresses(
+                pool.file(),
+                given.isEmpty() ? pool.file().addressCommand() : given,
+                call.console());
+    }
+
+    /** Whether anything is configured that changes addresses. */
+    public boolean areManaged() {
+        return pool.haproxy() != null || !command.isEmpty();
+    }
+
+    /** The cluster that a host name leads to, as far as HAProxy's map tells; otherwise empty. */
+    public String clusterOf(String host) {
+        return pool.haproxy() == null
+                ? ""
+                : new HaproxyMap(pool.haproxy()).read().getOrDefault(host, "");
+    }
+
+    /**
+     * Returns false if HAProxy is not running, so that only its file has changed.
+     *
+     * @param cluster empty if the names lead nowhere any more
+     */
+    public boolean point(String tenant, List<String> hosts, String cluster) {
+        if (hosts.isEmpty()) {
+            return true;
+        }
+        boolean live = pool.haproxy() == null || new HaproxyMap(pool.haproxy()).put(hosts, cluster);
+        if (!command.isEmpty()) {
+            run(tenant, hosts, cluster);
+        }
+        return live;
+    }
+
+    /** Like {@link #point}, after the tenant has been changed. */
+    public void follow(String tenant, List<String> hosts, String cluster) {
+        try {
+            if (!point(tenant, hosts, cluster)) {
+                console.error(
+                        "warning: HAProxy is not running; it reads the address of %s when it starts"
+                                .formatted(tenant));
+            }
+        } catch (ToolFailure e) {
+            throw new ToolFailure(
+                    "the tenant %s has been changed, but its address has not: %s. Run metastore pool sync"
+                            .formatted(tenant, e.getMessage()),
+                    e);
+        }
+    }
+
+    /** Names are passed in variables, so that the shell does not interpret them. */
+    private void run(String tenant, List<String> hosts, String cluster) {
+        // Standard output is for the result.
+        var builder = new ProcessBuilder("sh", "-c", "exec >&2 </dev/null\n" + command).inheritIO();
+        PoolFile.Cluster members = pool.clusters().get(cluster);
+        builder.environment()
+                .putAll(
+                        Map.of(
+                                "METASTORE_TENANT",
+                                tenant,
+                                "METASTORE_HOSTS",
+                                String.join(",", hosts),
+                                "METASTORE_CLUSTER",
+                                cluster,
+                                "METASTORE_CLUSTER_ENDPOINTS",
+                                members == null
+                                        ? ""
+                                        : members.endpoints().stream()
+                                                .map(Object::toString)
+                                                .collect(Collectors.joining(","))));
+        try {
+            Process process = builder.start();
+            if (!process.waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES)) {
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
+                process.destroyForcibly();
+                throw new ToolFailure(
+                        "the address command has not ended within %d minutes"
+                                .formatted(COMMAND_MINUTES_MAX));
+            }
+            if (process.exitValue() != 0) {
+                throw new ToolFailure(
+                        "the address command has failed with exit code " + process.exitValue());
+            }
+        } catch (IOException e) {
+            throw new ToolFailure("cannot run the address command: " + Reasons.of(e), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ToolFailure("the address command was interrupted", e);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.metastore.cli.tool.pool;
+
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.ListTenantsResponse;
+import io.metastore.api.tenant.TenantsGrpc;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.Endpoint;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.connection.ClusterConnection;
+import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.text.ExplainedFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/** The clusters of a pool, with the credentials of the command line. */
+public record Pool(PoolFile file, ConnectionOptions credentials) {
+    public static final Flag FLAG =
+            Flag.text("pool", "A file with the clusters of a pool, in place of --endpoints.")
+                    .orFrom("METASTORE_POOL");
+
+    /** Null without {@link #FLAG}. */
+    public static @Nullable Pool of(Arguments flags) {
+        String path = flags.text(FLAG.name());
+        if (path.isEmpty() && flags.isGiven(FLAG.name())) {
+            throw new ToolUsageException("--pool is empty; name a file");
+        }
+        return path.isEmpty() ? null : at(Path.of(path), flags);
+    }
+
+    public static Pool at(Path file, Arguments flags) {
+        return new Pool(PoolFile.read(file), ConnectionOptions.of(flags).inTenant(""));
+    }
+
+    /** The connection of the administrator to one of its clusters. */
+    public ConnectionOptions options(String cluster) {
+        return credentials.at(file.cluster("cluster", cluster).endpoints());
+    }
+
+    /**
+     * Asks all clusters at once.
+     *
+     * @param brief whether to leave out loads and certificates
+     */
+    public Survey survey(boolean brief) {
+        Map<String, CompletableFuture<ListTenantsResponse>> asked = new LinkedHashMap<>();
+        for (String cluster : file.clusters().keySet()) {
+            asked.put(
+                    cluster,
+                    CompletableFuture.supplyAsync(
+                            () -> list(cluster, brief),
+                            task -> new Thread(task, "survey").start()));
+        }
+        var survey = new Survey(new LinkedHashMap<>(), new LinkedHashMap<>());
+        asked.forEach(
+                (cluster, response) -> {
+                    try {
+                        survey.listings().put(cluster, response.join());
+                    } catch (CompletionException e) {
+                        if (!(e.getCause() instanceof ExplainedFailure failure)) {
+                            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+                        }
+                        survey.failures()
+                                .put(
+                                        cluster,
+                                        String.valueOf(failure.getMessage())
+                                                .replace(" Use --endpoints to name another.", ""));
+                    }
+                });
+        return survey;
+    }
+
+    private ListTenantsResponse list(String name, boolean brief) {
+        ConnectionOptions options = options(name);
+        try (ClusterConnection cluster = ClusterConnection.open(options)) {
+            try {
+                return options.limited(TenantsGrpc.newBlockingStub(cluster.channel()))
+                        .listTenants(ListTenantsRequest.newBuilder().setBrief(brief).build());
+            } catch (StatusRuntimeException e) {
+                throw cluster.failure(e);
+            }
+        }
+    }
+
+    /** Sends a request to where a host name leads now. */
+    public void knock(String host) throws IOException {
+        String scheme = file.clusters().values().iterator().next().endpoints().get(0).scheme();
+        credentials.knock(
+                Endpoint.parse(
+                        "%s://%s:%d"
+                                .formatted(
+                                        scheme,
+                                        file.addressHost().isEmpty() ? host : file.addressHost(),
+                                        file.addressPort())),
+                host);
+    }
+}

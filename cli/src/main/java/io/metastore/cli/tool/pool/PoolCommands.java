@@ -1,0 +1,153 @@
+package io.metastore.cli.tool.pool;
+
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.tool.Endpoint;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.connection.ConnectionFlags;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Configures HAProxy for a pool, and repairs addresses. */
+public final class PoolCommands {
+    private static final String CONFIGURATION =
+            """
+            # Written by metastore pool haproxy.
+            global
+                stats socket %s mode 600 level admin
+
+            defaults
+                mode tcp
+                timeout connect 2s
+                # Watches may be silent for long. Clients and members find dead connections themselves.
+                timeout client 24h
+                timeout server 24h
+                option tcpka
+                retries 3
+                option redispatch 1
+
+            frontend tenants:tls
+                bind %s
+                tcp-request inspect-delay 5s
+                tcp-request content accept if { req.ssl_hello_type 1 }
+                use_backend %%[req.ssl_sni,lower,map(%s)]
+            """;
+
+    /** A client has only one connection, so it must lose that to a member which is not ready. */
+    private static final String BACKEND =
+            """
+
+            backend %s
+                balance leastconn
+                option httpchk GET /readyz
+                default-server check inter 1s fall 3 rise 1 on-marked-down shutdown-sessions%s
+            """;
+
+    private PoolCommands() {}
+
+    public static Command command() {
+        return Command.group(
+                        "pool",
+                        "Leads the host names of tenants to the clusters of a pool.",
+                        Command.of(
+                                        "haproxy",
+                                        "<pool file>",
+                                        "Prints a configuration for HAProxy.",
+                                        PoolCommands::haproxy)
+                                .explained(
+                                        "It also creates the map of host names, if that is missing. Repeat it, and reload HAProxy, when members or clusters change.")
+                                .examples("pool haproxy pool.yaml > haproxy.cfg"),
+                        Command.of(
+                                        "sync",
+                                        "<pool file>",
+                                        "Makes each host name lead to the cluster that has its tenant.",
+                                        PoolCommands::sync)
+                                .explained(
+                                        "The commands for tenants do that themselves. Use it for a new HAProxy, or after a change without --pool.")
+                                .with(Addresses.COMMAND)
+                                .with(ConnectionFlags.OF_TOOLS)
+                                .examples("pool sync pool.yaml"))
+                .explained(
+                        "A pool is several clusters that share the tenants. See metastore tenant add --pool, and metastore tenant move.");
+    }
+
+    private static int haproxy(Invocation call) {
+        PoolFile pool = PoolFile.read(call.arguments().word(0, Path::of));
+        PoolFile.Proxy proxy = pool.haproxy();
+        if (proxy == null) {
+            throw new ToolUsageException(
+                    "%s needs a section haproxy, with bind, map and socket".formatted(pool.path()));
+        }
+        var text =
+                new StringBuilder(
+                        CONFIGURATION.formatted(proxy.socket(), proxy.bind(), proxy.map()));
+        for (PoolFile.Cluster cluster : pool.clusters().values()) {
+            if (!cluster.endpoints().stream().allMatch(Endpoint::usesTls)
+                    || cluster.health().isEmpty()
+                    || cluster.health().stream().anyMatch(Endpoint::usesTls)) {
+                throw new ToolUsageException(
+                        "%s: line %d: for HAProxy, the cluster %s needs endpoints with https, and health with the --listen-metrics-urls of its members, with http"
+                                .formatted(pool.path(), cluster.line(), cluster.name()));
+            }
+            text.append(
+                    BACKEND.formatted(
+                            cluster.name(), proxy.proxyProtocol() ? " send-proxy-v2" : ""));
+            for (int i = 0; i < cluster.endpoints().size(); i++) {
+                Endpoint member = cluster.endpoints().get(i);
+                Endpoint health = cluster.health().get(i);
+                text.append(
+                        "    server m%d %s:%d addr %s port %d\n"
+                                .formatted(
+                                        i + 1,
+                                        member.host(),
+                                        member.port(),
+                                        health.host(),
+                                        health.port()));
+            }
+        }
+        if (!Files.exists(proxy.map())) {
+            var unused = new HaproxyMap(proxy).put(List.of(), "");
+        }
+        call.console().print(text.toString());
+        return ExitCode.OK;
+    }
+
+    private static int sync(Invocation call) {
+        Pool pool = Pool.at(call.arguments().word(0, Path::of), call.arguments());
+        Addresses addresses = Addresses.of(pool, call);
+        if (!addresses.areManaged()) {
+            throw new ToolUsageException(
+                    "%s has neither haproxy nor address-command".formatted(pool.file().path()));
+        }
+        Survey survey = pool.survey(true);
+        List<String> problems = new ArrayList<>(survey.silences());
+        int done = 0;
+        boolean live = true;
+        for (List<Survey.Claim> claims : survey.claims().values()) {
+            Survey.Claim owner = Survey.addressee(claims).orElse(null);
+            if (!Survey.conflict(claims).isEmpty()) {
+                problems.add(Survey.conflict(claims));
+            } else if (owner != null
+                    && !survey.failures().containsKey(owner.tenant().getOtherCluster())) {
+                live &=
+                        addresses.point(
+                                owner.tenant().getName(),
+                                owner.tenant().getSettings().getHosts().getValuesList(),
+                                owner.cluster());
+                done++;
+            }
+        }
+        if (!live) {
+            call.console()
+                    .error(
+                            "warning: HAProxy is not running; it reads the addresses when it starts");
+        }
+        problems.forEach(call.console()::error);
+        call.console()
+                .print("Set the addresses of %d tenant%s.\n".formatted(done, done == 1 ? "" : "s"));
+        return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
+    }
+}

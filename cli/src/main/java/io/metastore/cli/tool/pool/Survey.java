@@ -1,0 +1,134 @@
+package io.metastore.cli.tool.pool;
+
+import io.metastore.api.TenantNames;
+import io.metastore.api.tenant.ListTenantsResponse;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantPlace;
+import io.metastore.cli.tool.ToolFailure;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What the clusters of a pool have said about their tenants.
+ *
+ * @param listings of those that have responded, by name
+ * @param failures why each of the others has not
+ */
+public record Survey(Map<String, ListTenantsResponse> listings, Map<String, String> failures) {
+    /** What one cluster has of a tenant. */
+    public record Claim(String cluster, TenantInfo tenant) {
+        public boolean is(TenantPlace... places) {
+            return List.of(places).contains(tenant.getPlace());
+        }
+
+        public boolean isPrimary() {
+            return tenant.getMode().equals("primary");
+        }
+
+        /** Whether its data counts, and is no copy and no remainder. */
+        public boolean hasTheData() {
+            return is(TenantPlace.HERE, TenantPlace.LEAVING)
+                    || (is(TenantPlace.ARRIVING) && isPrimary());
+        }
+    }
+
+    /** By the name of the tenant, the highest generation first. */
+    public Map<String, List<Claim>> claims() {
+        return listings.entrySet().stream()
+                .flatMap(
+                        cluster ->
+                                cluster.getValue().getTenantsList().stream()
+                                        .map(tenant -> new Claim(cluster.getKey(), tenant)))
+                .sorted(Comparator.comparingLong(claim -> -claim.tenant().getGeneration()))
+                .collect(
+                        Collectors.groupingBy(
+                                claim -> claim.tenant().getName(),
+                                TreeMap::new,
+                                Collectors.toList()));
+    }
+
+    public List<Claim> claims(String name) {
+        return claims().getOrDefault(name, List.of());
+    }
+
+    /** The one that the address belongs to. */
+    public static Optional<Claim> addressee(List<Claim> claims) {
+        return claims.stream()
+                .filter(claim -> !claim.is(TenantPlace.COPYING, TenantPlace.GONE))
+                .findFirst();
+    }
+
+    /** Why several clusters take the tenant for theirs; empty if they do not. */
+    public static String conflict(List<Claim> claims) {
+        List<Claim> owners = claims.stream().filter(Claim::hasTheData).toList();
+        boolean sound =
+                owners.stream().map(claim -> claim.tenant().getClusterId()).distinct().count() < 2
+                        && owners.stream().filter(Claim::isPrimary).count() < 2;
+        return sound
+                ? ""
+                : "the tenant %s is in the clusters %s, each with data of its own. Remove one with metastore tenant remove --cluster"
+                        .formatted(
+                                owners.get(0).tenant().getName(),
+                                owners.stream()
+                                        .map(Claim::cluster)
+                                        .collect(Collectors.joining(" and ")));
+    }
+
+    /** The cluster that has the data of a tenant. */
+    public Claim owner(String name) {
+        List<Claim> claims = claims(name);
+        if (!conflict(claims).isEmpty()) {
+            throw new ToolFailure(conflict(claims));
+        }
+        return claims.stream()
+                .filter(Claim::hasTheData)
+                .min(Comparator.comparing(claim -> !claim.isPrimary()))
+                .orElseThrow(
+                        () ->
+                                new ToolFailure(
+                                        failures.isEmpty()
+                                                ? "no cluster of the pool has the tenant %s; see metastore tenant list --pool"
+                                                        .formatted(name)
+                                                : "none of the clusters that respond has the tenant %s, and %s"
+                                                        .formatted(
+                                                                name,
+                                                                String.join("; ", silences()))));
+    }
+
+    /** A sentence for each cluster that has not responded. */
+    public List<String> silences() {
+        return failures.entrySet().stream()
+                .map(
+                        failure ->
+                                "the cluster %s does not respond: %s"
+                                        .formatted(failure.getKey(), failure.getValue()))
+                .toList();
+    }
+
+    /** The sum of the quotas that a cluster has given away. */
+    public static long promisedBytes(ListTenantsResponse listing) {
+        return listing.getTenantsList().stream()
+                .filter(
+                        tenant ->
+                                tenant.getPlace() != TenantPlace.GONE
+                                        && !tenant.getName().endsWith(TenantNames.RESTORE))
+                .mapToLong(tenant -> tenant.getSettings().getLimits().getQuotaBytes())
+                .sum();
+    }
+
+    /** The cluster with most free quota; of equal ones, the first. */
+    public String emptiest() {
+        return listings.entrySet().stream()
+                .min(
+                        Comparator.comparingLong(
+                                cluster ->
+                                        promisedBytes(cluster.getValue())
+                                                - cluster.getValue().getQuotaBytes()))
+                .orElseThrow(() -> new ToolFailure(String.join("; ", silences())))
+                .getKey();
+    }
+}

@@ -1,0 +1,142 @@
+package io.metastore.cli.tool.tenant;
+
+import io.metastore.api.TenantLimit;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantPlace;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.Form;
+import io.metastore.cli.tool.JsonText;
+import io.metastore.cli.tool.TextTable;
+import io.metastore.cli.tool.pool.Survey;
+import io.metastore.result.TenantJson;
+import io.metastore.text.ByteSize;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** The tenants of all clusters of a pool. */
+final class PoolListing {
+    /**
+     * @param problems clusters that are missing, and names that several clusters have
+     */
+    record PoolJson(List<ClusterJson> clusters, List<String> problems) {}
+
+    /**
+     * @param missing the members whose load is missing
+     */
+    record ClusterJson(
+            String name,
+            long quotaBytes,
+            long promisedBytes,
+            List<TenantJson> items,
+            List<String> missing) {}
+
+    private PoolListing() {}
+
+    /** Returns the exit code, which tells whether the list is whole and sound. */
+    static int print(Invocation call, Survey survey, Comparator<TenantInfo> order) {
+        List<String> problems = new ArrayList<>(survey.silences());
+        survey.claims().values().stream()
+                .map(Survey::conflict)
+                .filter(text -> !text.isEmpty())
+                .forEach(problems::add);
+        survey.listings()
+                .forEach(
+                        (cluster, listing) ->
+                                listing.getMissingList()
+                                        .forEach(
+                                                member ->
+                                                        call.console()
+                                                                .error(
+                                                                        "warning: the load of %s lacks that of the member %s"
+                                                                                .formatted(
+                                                                                        cluster,
+                                                                                        member))));
+        call.console()
+                .print(
+                        Form.of(call.arguments()) == Form.json
+                                ? json(survey, order, problems)
+                                : tables(survey, order));
+        problems.forEach(call.console()::error);
+        return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
+    }
+
+    private static String json(Survey survey, Comparator<TenantInfo> order, List<String> problems) {
+        List<ClusterJson> clusters = new ArrayList<>();
+        survey.listings()
+                .forEach(
+                        (name, listing) ->
+                                clusters.add(
+                                        new ClusterJson(
+                                                name,
+                                                listing.getQuotaBytes(),
+                                                Survey.promisedBytes(listing),
+                                                listing.getTenantsList().stream()
+                                                        .sorted(order)
+                                                        .map(TenantJson::of)
+                                                        .toList(),
+                                                listing.getMissingList())));
+        return JsonText.line(new PoolJson(clusters, problems));
+    }
+
+    private static String tables(Survey survey, Comparator<TenantInfo> order) {
+        var clusters =
+                new TextTable(
+                        "cluster",
+                        "tenants",
+                        "size",
+                        "their quotas",
+                        "quota",
+                        "writes/s",
+                        "reads/s",
+                        "watchers");
+        survey.listings()
+                .forEach(
+                        (name, listing) -> {
+                            List<TenantInfo> all = listing.getTenantsList();
+                            clusters.row(
+                                    name,
+                                    all.stream()
+                                            .filter(tenant -> tenant.getPlace() != TenantPlace.GONE)
+                                            .count(),
+                                    ByteSize.text(
+                                            all.stream().mapToLong(TenantInfo::getSizeBytes).sum()),
+                                    TenantText.limit(
+                                            TenantLimit.QUOTA_BYTES, Survey.promisedBytes(listing)),
+                                    TenantText.limit(
+                                            TenantLimit.QUOTA_BYTES, listing.getQuotaBytes()),
+                                    TenantText.rate(
+                                            all.stream()
+                                                    .mapToDouble(
+                                                            tenant ->
+                                                                    tenant.getLoad()
+                                                                            .getWritesPerSecond())
+                                                    .sum()),
+                                    TenantText.rate(
+                                            all.stream()
+                                                    .mapToDouble(
+                                                            tenant ->
+                                                                    tenant.getLoad()
+                                                                            .getReadsPerSecond())
+                                                    .sum()),
+                                    all.stream()
+                                            .mapToLong(tenant -> tenant.getLoad().getWatchers())
+                                            .sum());
+                        });
+        survey.failures()
+                .keySet()
+                .forEach(name -> clusters.row(name, "no response", "", "", "", "", "", ""));
+        List<Survey.Claim> claims =
+                survey.claims().values().stream()
+                        .flatMap(List::stream)
+                        .sorted(Comparator.comparing(Survey.Claim::tenant, order))
+                        .toList();
+        return claims.isEmpty()
+                ? clusters.toString()
+                : TenantText.table(
+                                claims.stream().map(Survey.Claim::tenant).toList(),
+                                claims.stream().map(Survey.Claim::cluster).toList())
+                        + clusters;
+    }
+}
