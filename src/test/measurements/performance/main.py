@@ -5,6 +5,7 @@ A round takes three quarters of an hour and 8 GiB of memory. The load is that of
 With --ordinary: few writes from the start on, also through a real API server. A round takes half an hour.
 With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
 With --tenants: many tenants on one member, beside as many etcd processes, and beside each other. It takes a quarter of an hour.
+With --pools: a move of a tenant, and two clusters beside one. It needs HAProxy.
 The exit code is 1 if a request has failed. A missed goal does not change it.
 """
 
@@ -21,6 +22,7 @@ import time
 from pathlib import Path
 
 import ordinary
+import pools
 import size
 import speed
 import tenants
@@ -40,7 +42,7 @@ def parser() -> argparse.ArgumentParser:
         for title, described in [("parts", speed.PARTS), ("with --more", speed.MORE),
                                  ("parts with --ordinary", ordinary.PARTS),
                                  ("parts with --size", size.PARTS), ("with --size and --more", size.MORE),
-                                 ("parts with --tenants", tenants.PARTS)])
+                                 ("parts with --tenants", tenants.PARTS), ("parts with --pools", pools.PARTS)])
     made = argparse.ArgumentParser("performance.sh", description=__doc__, epilog=parts,
                                    formatter_class=argparse.RawDescriptionHelpFormatter)
     add = made.add_argument
@@ -52,6 +54,7 @@ def parser() -> argparse.ArgumentParser:
     add("--server", type=Path, default=REPOSITORY / "metastore", metavar="LAUNCHER", help="another build of MetaStore")
     add("--ordinary", type=positive, nargs="?", const=ordinary.Day.rate, metavar="RATE", help="writes per second (150)")
     add("--tenants", action="store_true", help="measure tenants")
+    add("--pools", action="store_true", help="measure pools")
     add("--size", type=byte_count, help="bytes of all values, such as 4GB")
     add("--value", type=byte_count, default="4KiB", metavar="SIZE", help="with --size: bytes of a value (4KiB)")
     add("--budget", type=byte_count, default="1GiB", metavar="SIZE", help="with --size: --rocksdb-memory-bytes (1GiB)")
@@ -80,7 +83,7 @@ def byte_count(text: str) -> int:
 
 def choose(options: argparse.Namespace) -> tuple[list[str], set[str]]:
     """The products and the parts to measure."""
-    table = size if options.size else ordinary if options.ordinary else tenants if options.tenants else speed
+    table = next((table for table in (size, ordinary, tenants, pools) if getattr(options, table.__name__)), speed)
     words = set(options.only.split(",")) - {""}
     if unknown := words - {*PRODUCTS, *table.PARTS, *table.MORE}:
         parser().error(f"--only does not know {', '.join(sorted(unknown))}; see --help")
@@ -114,6 +117,8 @@ def smoke(setup: Setup, report: Report) -> None:
         speed.measure(setup, report, [product], parts)
     ordinary.measure(setup, report, ["etcd", "memory"], set(ordinary.PARTS), ordinary.Day(60, 1, first_turns=3, later_turns=5))
     tenants.measure(setup, report, ["etcd", "memory"], set(tenants.PARTS), tenants.Scale(3, 20, 200, 1000, 1, 4, 2))
+    pools.measure(dataclasses.replace(setup, scratch=Path(tempfile.mkdtemp(dir=setup.scratch))), report, ["memory"], set(pools.PARTS),
+                  pools.Scale(1, 1, 1, 2, 1))
     # A new member must need a snapshot, although the log is short.
     store = size.Store(50_000, 256, budget=2**29, heap=2**29, rounds=1, watchers=200, leases=100, pods=400, lease_seconds=5,
                        flags=("--snapshot-count", "400"))
@@ -140,6 +145,9 @@ def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
     if options.tenants:
         tenants.measure(setup, report, products, parts, tenants.Scale())
         return
+    if options.pools:
+        pools.measure(setup, report, products, parts, pools.Scale())
+        return
     for number in range(options.rounds):
         first = number % len(products)
         report.say(f"round {number + 1} of {options.rounds}")
@@ -153,9 +161,9 @@ def main() -> None:
     timing = Timing(1, 1, 0.5, 1, 0.5, 0, repeats=1) if options.smoke else size.TIMING if options.size else Timing()
     if options.warm_up and not options.smoke:
         timing = dataclasses.replace(timing, warm_up=options.warm_up)
-    table = next((name for name in ("smoke", "ordinary", "tenants") if getattr(options, name)), "speed")
+    table = next((name for name in ("smoke", "ordinary", "tenants", "pools") if getattr(options, name)), "speed")
     name = f"size-{options.size / 1e9:g}GB" if options.size and not options.smoke else table
-    report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", [*speed.ROWS, *ordinary.ROWS, *size.ROWS, *tenants.ROWS])
+    report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", [*speed.ROWS, *ordinary.ROWS, *size.ROWS, *tenants.ROWS, *pools.ROWS])
     with tempfile.TemporaryDirectory(prefix="metastore-performance.") as scratch:
         setup = Setup(options.server.resolve(), options.etcd, options.load, Path(scratch), timing)
         try:

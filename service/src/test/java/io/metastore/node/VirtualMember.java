@@ -40,8 +40,12 @@ public final class VirtualMember {
     private final ManualTimer applyThread = new ManualTimer();
 
     public final Node node;
+
+    /** How far the time of day has jumped. */
+    public long skippedMillis;
+
     private final TestEnvironment threads = new TestEnvironment(timer);
-    private final TenantService tenants;
+    public final TenantService tenants;
 
     /** Continues with the state that the engine has. */
     public VirtualMember(Engine engine) {
@@ -58,7 +62,7 @@ public final class VirtualMember {
                         new NodeEnvironment(
                                 threads,
                                 timer::nanoTime,
-                                () -> 1_800_000_000_000L + nowMillis(),
+                                () -> 1_800_000_000_000L + skippedMillis + nowMillis(),
                                 new Random(engine.appliedIndex())::nextLong,
                                 Meters.NONE,
                                 threads));
