@@ -86,8 +86,9 @@ class Moves:
 
     def write_once(self) -> int:
         """The revision of a write that is sent again and again with the same ID."""
-        status, written = self.pool.ask(self.home, "PUT", "keys/once", {"value": "1"}, {"Idempotency-Key": "once", "Metastore-Tenant": "acme"})
-        expect("the status of the repeated write", status, 201)
+        status, written = self.pool.ask(self.home, "POST", "batch", {"operations": [{"op": "put", "key": "once", "value": "1"}]},
+                                        {"Idempotency-Key": "once", "Metastore-Tenant": "acme"})
+        expect("the status of the repeated write", status, 200)
         return written["revision"]
 
     def move(self) -> None:

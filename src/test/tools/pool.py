@@ -97,7 +97,7 @@ class Pool:
     def state(self, cluster: str, name: str) -> str:
         """The place and the mode of a tenant, such as "leaving primary"; empty if the cluster has none."""
         status, found = self.ask(cluster, "GET", f"tenants/{name}")
-        return "{place} {mode}".format(**found["tenant"]) if status == http.HTTPStatus.OK else ""
+        return "{place} {mode}".format(**found["data"]["tenant"]) if status == http.HTTPStatus.OK else ""
 
 
 @contextlib.contextmanager

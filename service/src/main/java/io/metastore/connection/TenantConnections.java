@@ -2,8 +2,11 @@ package io.metastore.connection;
 
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.limits.TenantProposer;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,7 +19,7 @@ public final class TenantConnections {
     private static final long REFUSED_MILLIS = 1000;
 
     /** Time in which calls may finish. They may have to wait for a rate first. */
-    private static final long FINISHING_MILLIS = 4000;
+    private static final long FINISHING_MILLIS = 5000;
 
     private final ClientConnections clients;
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
@@ -98,9 +101,26 @@ public final class TenantConnections {
         }
     }
 
-    /** Event loop of the connection. */
+    /**
+     * Leaves it to the client to close. Otherwise its next frame would cause a reset, and a
+     * balancer would drop the last responses. Event loop of the connection.
+     */
     public static void sendAway(Channel channel) {
-        ClientConnections.dismiss(channel, FINISHING_MILLIS);
+        ChannelHandlerContext context = channel.pipeline().context(Http2ConnectionHandler.class);
+        if (context == null) {
+            ClientConnections.dismiss(channel, FINISHING_MILLIS);
+        } else if (context.handler() instanceof Http2ConnectionHandler http2
+                && !http2.connection().goAwaySent()) {
+            var unused =
+                    http2.goAway(
+                            context,
+                            http2.connection().remote().lastStreamCreated(),
+                            Http2Error.NO_ERROR.code(),
+                            Unpooled.EMPTY_BUFFER,
+                            context.newPromise());
+            context.flush();
+        }
+        dropAfter(channel, FINISHING_MILLIS);
     }
 
     /** Closes them at once, with all their calls. */
@@ -110,11 +130,13 @@ public final class TenantConnections {
 
     /** Closes a connection whose client is being told why. */
     public static void dismiss(Channel channel) {
+        dropAfter(channel, REFUSED_MILLIS);
+    }
+
+    private static void dropAfter(Channel channel, long millis) {
         var unused =
                 channel.eventLoop()
                         .schedule(
-                                () -> ClientPipeline.drop(channel),
-                                REFUSED_MILLIS,
-                                TimeUnit.MILLISECONDS);
+                                () -> ClientPipeline.drop(channel), millis, TimeUnit.MILLISECONDS);
     }
 }

@@ -22,6 +22,7 @@ public final class PoolCommands {
             defaults
                 mode tcp
                 timeout connect 2s
+                timeout check 3s
                 # Watches may be silent for long. Clients and members find dead connections themselves.
                 timeout client 24h
                 timeout server 24h
