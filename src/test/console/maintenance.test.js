@@ -37,6 +37,30 @@ test('the command that defragments one member leads to it', async t => {
   assert.equal(await page.locator('dialog pre').textContent(), `metastore --endpoints=${url} defrag`);
 });
 
+test('an index is added, serves a search, and is removed', async t => {
+  const {page, store, open} = await openConsole(t);
+  await store.put('/indexed/a', '{"node":"n7"}');
+  await store.put('/indexed/b', '{"node":"n8"}');
+  await open('maintenance');
+  await page.getByRole('button', {name: 'Add an index'}).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Name').fill('by-node');
+  await dialog.getByLabel('Prefix').fill('/indexed/');
+  await dialog.getByLabel('Field').fill('node');
+  await dialog.getByRole('button', {name: 'Add', exact: true}).click();
+  const row = page.getByRole('row', {name: 'by-node'});
+  await row.getByText('Ready').waitFor();
+  await checkAccessibility(page);
+
+  await open('keys', '/indexed/', '?where=node%3Dn7');
+  await page.getByText('1 key searched with the index by-node').waitFor();
+
+  await open('maintenance');
+  await row.getByRole('button', {name: 'Remove'}).click();
+  await dialog.getByRole('button', {name: 'Remove'}).click();
+  await row.waitFor({state: 'detached'});
+});
+
 test('a backup is downloaded', async t => {
   const {page, open} = await openConsole(t);
   await open('maintenance');

@@ -6,6 +6,7 @@ With --ordinary: few writes from the start on, also through a real API server. A
 With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
 With --tenants: many tenants on one member, beside as many etcd processes, and beside each other. It takes a quarter of an hour.
 With --pools: a move of a tenant, and two clusters beside one. It needs HAProxy.
+With --indexes: one member of MetaStore with an index of that many pods.
 The exit code is 1 if a request has failed. A missed goal does not change it.
 """
 
@@ -21,6 +22,7 @@ import tempfile
 import time
 from pathlib import Path
 
+import indexes
 import ordinary
 import pools
 import size
@@ -42,7 +44,8 @@ def parser() -> argparse.ArgumentParser:
         for title, described in [("parts", speed.PARTS), ("with --more", speed.MORE),
                                  ("parts with --ordinary", ordinary.PARTS),
                                  ("parts with --size", size.PARTS), ("with --size and --more", size.MORE),
-                                 ("parts with --tenants", tenants.PARTS), ("parts with --pools", pools.PARTS)])
+                                 ("parts with --tenants", tenants.PARTS), ("parts with --pools", pools.PARTS),
+                                 ("parts with --indexes", indexes.PARTS)])
     made = argparse.ArgumentParser("performance.sh", description=__doc__, epilog=parts,
                                    formatter_class=argparse.RawDescriptionHelpFormatter)
     add = made.add_argument
@@ -59,6 +62,7 @@ def parser() -> argparse.ArgumentParser:
     add("--value", type=byte_count, default="4KiB", metavar="SIZE", help="with --size: bytes of a value (4KiB)")
     add("--budget", type=byte_count, default="1GiB", metavar="SIZE", help="with --size: --rocksdb-memory-bytes (1GiB)")
     add("--heap", type=byte_count, default="1GiB", metavar="SIZE", help="with --size: Java's heap on RocksDB (1GiB)")
+    add("--indexes", type=pod_count, metavar="PODS", help="pods in the index; 100000 and 1000000 have goals")
     add("--out", type=Path, default=REPOSITORY / "target/performance", metavar="DIRECTORY",
         help="for the tables, their JSON and the logs of failures (target/performance); the data goes to TMPDIR")
     add("--smoke", action="store_true", help="every part of all tables for a moment; says nothing about speed")
@@ -73,6 +77,12 @@ def positive(text: str) -> int:
     return int(text)
 
 
+def pod_count(text: str) -> int:
+    if positive(text) % indexes.HITS:
+        raise argparse.ArgumentTypeError(f"{text} is not a multiple of {indexes.HITS}")
+    return int(text)
+
+
 def byte_count(text: str) -> int:
     units = {"": 1, "MB": 10**6, "GB": 10**9, "KiB": 2**10, "MiB": 2**20, "GiB": 2**30}
     number = text.rstrip("KMGiB")
@@ -83,7 +93,7 @@ def byte_count(text: str) -> int:
 
 def choose(options: argparse.Namespace) -> tuple[list[str], set[str]]:
     """The products and the parts to measure."""
-    table = next((table for table in (size, ordinary, tenants, pools) if getattr(options, table.__name__)), speed)
+    table = next((table for table in (size, ordinary, tenants, pools, indexes) if getattr(options, table.__name__)), speed)
     words = set(options.only.split(",")) - {""}
     if unknown := words - {*PRODUCTS, *table.PARTS, *table.MORE}:
         parser().error(f"--only does not know {', '.join(sorted(unknown))}; see --help")
@@ -124,6 +134,7 @@ def smoke(setup: Setup, report: Report) -> None:
                        flags=("--snapshot-count", "400"))
     for product, parts in ("rocksdb", {*size.PARTS, "upkeep"}), ("memory", {*size.MORE, "backup", "restart"}):
         size.measure(setup, report, product, parts, store)
+    indexes.measure(setup, report, "rocksdb", set(indexes.PARTS), indexes.SMOKE)
 
 
 def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
@@ -134,6 +145,11 @@ def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
         # A first start may have to create the class archive.
         with Cluster(setup, report, products[-1], []) as cluster:
             cluster.start(1)
+    if options.indexes:
+        for product in products:
+            if product != "etcd":
+                indexes.measure(setup, report, product, parts, indexes.Work(options.indexes, options.rounds))
+        return
     if options.size:
         store = size.Store(options.size // options.value, options.value, options.budget, options.heap, options.rounds)
         for product in products:
@@ -161,9 +177,10 @@ def main() -> None:
     timing = Timing(1, 1, 0.5, 1, 0.5, 0, repeats=1) if options.smoke else size.TIMING if options.size else Timing()
     if options.warm_up and not options.smoke:
         timing = dataclasses.replace(timing, warm_up=options.warm_up)
-    table = next((name for name in ("smoke", "ordinary", "tenants", "pools") if getattr(options, name)), "speed")
+    table = next((name for name in ("smoke", "ordinary", "tenants", "pools", "indexes") if getattr(options, name)), "speed")
     name = f"size-{options.size / 1e9:g}GB" if options.size and not options.smoke else table
-    report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", [*speed.ROWS, *ordinary.ROWS, *size.ROWS, *tenants.ROWS, *pools.ROWS])
+    rows = [*speed.ROWS, *ordinary.ROWS, *size.ROWS, *tenants.ROWS, *pools.ROWS, *indexes.rows(options.indexes or indexes.SMOKE.pods)]
+    report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", rows)
     with tempfile.TemporaryDirectory(prefix="metastore-performance.") as scratch:
         setup = Setup(options.server.resolve(), options.etcd, options.load, Path(scratch), timing)
         try:

@@ -35,13 +35,13 @@ def field(number: int, *parts: bytes | str) -> bytes:
     return bytes([number << 3 | 2, *([size] if size < 128 else [size & 127 | 128, size >> 7])]) + content
 
 
-def as_protobuf(number: int) -> bytes:
+def as_protobuf(number: int, other_node: str = "") -> bytes:
     labels, node, variables = pod(number)
     metadata = field(1, field(1, f"pod-{number}"), field(3, "default"),
                      *(field(11, field(1, name), field(2, value)) for name, value in labels.items()))
     container = field(2, field(1, "main"), field(2, "web:1"),
                       *(field(7, field(1, name), field(2, value)) for name, value in variables))
-    raw = field(2, metadata, field(2, container, field(10, node)), field(3, field(1, "Running")))
+    raw = field(2, metadata, field(2, container, field(10, other_node or node)), field(3, field(1, "Running")))
     return b"k8s\0" + field(1, field(1, "v1"), field(2, "Pod")) + raw
 
 

@@ -346,6 +346,42 @@ paths:
       responses:
         "200": { $ref: "#/components/responses/Enveloped" }
         default: { $ref: "#/components/responses/Problem" }
+  /api/v1/indexes:
+    post:
+      operationId: addIndex
+      summary: Declares an index, which searches then use by themselves. Only for the role root.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [name, field]
+              additionalProperties: false
+              properties:
+                name: { type: string }
+                prefix: { type: string }
+                prefix64: { type: string }
+                field: { type: string, description: "A path, as in the conditions of a search." }
+            example: { name: app, prefix: /registry/pods/, field: metadata.labels.app }
+      responses:
+        "201": { $ref: "#/components/responses/Enveloped" }
+        default: { $ref: "#/components/responses/Problem" }
+    get:
+      operationId: listIndexes
+      summary: The indexes, with their state at this member. For the roles root and metastore-observer.
+      responses:
+        "200": { $ref: "#/components/responses/Enveloped" }
+        default: { $ref: "#/components/responses/Problem" }
+  /api/v1/indexes/{name}:
+    delete:
+      operationId: removeIndex
+      summary: Removes an index. Only for the role root.
+      parameters:
+        - { name: name, in: path, required: true, schema: { type: string }, example: app }
+      responses:
+        "200": { $ref: "#/components/responses/Enveloped" }
+        default: { $ref: "#/components/responses/Problem" }
   /api/v1/restore:
     get:
       operationId: compareWithRevision

@@ -10,6 +10,7 @@ import {State, useResource} from '../parts/state.js';
 import {Alarms} from './maintenance/alarms.js';
 import {Backup} from './maintenance/backup.js';
 import {History} from './maintenance/history.js';
+import {Indexes} from './maintenance/indexes.js';
 import {Space} from './maintenance/space.js';
 import {Storage} from './overview/storage.js';
 
@@ -19,6 +20,8 @@ export default function Page() {
   const mayChange = session.all && !session.readOnly;
   // Nothing can be written while the data differs, but what ends this is possible. A standby has its own alarms and files.
   const mayRepair = session.all && ['', 'corrupt', 'standby'].includes(session.reason);
+  // Their list is a linearizable read.
+  const seesIndexes = session.observes && !['corrupt', 'leader', 'learner'].includes(session.reason);
   const state = useResource(readStatus);
   useRefresh(state);
   return html`
@@ -30,6 +33,7 @@ export default function Page() {
           ? html`<${Storage} status=${status} brief />`
           : html`<${Space} status=${status} mayChange=${mayRepair} reload=${state.reload} />`}
         <${History} status=${status} mayChange=${mayChange} reload=${state.reload} />
+        ${seesIndexes && html`<${Indexes} mayChange=${mayChange} />`}
         <${Backup} mayRead=${session.all} />
         ${session.observes && html`<${ContinuousBackup}>
           <p class="quiet">${t('continuous.start')}</p>

@@ -70,6 +70,8 @@ final class ArchitectureTest {
                     .definedBy("io.metastore.standby..")
                     .layer("tenant")
                     .definedBy("io.metastore.tenant..")
+                    .layer("index")
+                    .definedBy("io.metastore.index..")
                     .layer("level")
                     .definedBy("io.metastore.level..")
                     .layer("auth")
@@ -154,6 +156,8 @@ final class ArchitectureTest {
                     .whereLayer("tenant")
                     .mayOnlyBeAccessedByLayers(
                             "app", "grpc", "rest", "node", "apply", "backup", "datadir")
+                    .whereLayer("index")
+                    .mayOnlyBeAccessedByLayers("node", "apply", "backup")
                     .whereLayer("level")
                     .mayOnlyBeAccessedByLayers(
                             "cli", "app", "node", "apply", "member", "datadir", "raft.jraft")
@@ -171,6 +175,7 @@ final class ArchitectureTest {
                             "level",
                             "standby",
                             "tenant",
+                            "index",
                             "auth",
                             "backup",
                             "datadir",

@@ -146,6 +146,16 @@ public enum EtcdError {
             Code.RESOURCE_EXHAUSTED,
             "metastore: the tenant has its whole share of this member's calls, queues or memory"),
 
+    INDEX_EXISTS(
+            Code.ALREADY_EXISTS,
+            "metastore: an index with this name has another prefix or field; remove it first"),
+    INDEX_NOT_FOUND(
+            Code.NOT_FOUND,
+            "metastore: there is no index with this name; see metastore index list"),
+    TOO_MANY_INDEXES(
+            Code.FAILED_PRECONDITION,
+            "metastore: there are as many indexes as max-indexes allows; remove one first"),
+
     CANCELED(Code.CANCELLED, "etcdserver: request canceled"),
     DEADLINE_EXCEEDED(Code.DEADLINE_EXCEEDED, "etcdserver: context deadline exceeded"),
 

@@ -40,7 +40,7 @@ public enum TenantLimit {
             "scan-percent",
             Unit.COUNT,
             20,
-            "The share of one processor for lists, searches and watchers that catch up."),
+            "The share of one processor for lists, searches, indexes and watchers that catch up."),
     WATCHERS("watchers", Unit.COUNT, 10_000, "Watchers at each member."),
     CONNECTIONS("connections", Unit.COUNT, 1000, "Connections to each member."),
     LEASES("leases", Unit.COUNT, 100_000, "Leases."),

@@ -13,13 +13,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param test for a field that is there and not null
  * @param missingPasses what a missing field counts as, before the negation
+ * @param values what the test compares with, if it is one for equality; otherwise empty
  */
-record Condition(FieldPath path, boolean negated, Predicate<JsonNode> test, boolean missingPasses) {
+record Condition(
+        FieldPath path,
+        boolean negated,
+        Predicate<JsonNode> test,
+        boolean missingPasses,
+        List<String> values) {
+
+    Condition(FieldPath path, boolean negated, Predicate<JsonNode> test, boolean missingPasses) {
+        this(path, negated, test, missingPasses, List.of());
+    }
+
     static Condition exists(FieldPath path, boolean negated) {
         return new Condition(path, negated, field -> true, false);
     }
 
-    /** The field, or one of its elements, has one of the values. */
+    /**
+     * The field, or one of its elements, has one of the values. {@link IndexedField} must agree.
+     */
     static Condition oneOf(
             FieldPath path, boolean negated, List<String> values, boolean missingPasses) {
         List<BigDecimal> numbers =
@@ -30,7 +43,7 @@ record Condition(FieldPath path, boolean negated, Predicate<JsonNode> test, bool
                                 ? numbers.stream()
                                         .anyMatch(each -> each.compareTo(field.decimalValue()) == 0)
                                 : field.isValueNode() && values.contains(field.asText());
-        return new Condition(path, negated, field -> any(field, test), missingPasses);
+        return new Condition(path, negated, field -> any(field, test), missingPasses, values);
     }
 
     /** The field, or one of its elements, is a number or the text of one, and passes the test. */

@@ -64,7 +64,7 @@ public final class Query {
         this.shown = needed(selected);
     }
 
-    private static FieldTree needed(List<FieldPath> paths) {
+    static FieldTree needed(List<FieldPath> paths) {
         List<List<String>> needed = new ArrayList<>(paths.stream().map(FieldPath::needed).toList());
         if (paths.stream().anyMatch(ResourceVersion::isReadBy)) {
             needed.addAll(ResourceVersion.NEEDED);
@@ -97,6 +97,10 @@ public final class Query {
     /** The paths of the fields to show, as they were written. */
     public List<String> selected() {
         return selected.stream().map(FieldPath::text).toList();
+    }
+
+    List<Condition> conditions() {
+        return conditions;
     }
 
     /** For a value without a revision. */
@@ -162,8 +166,7 @@ public final class Query {
         return text == null ? TOO_LARGE : new Result(Verdict.MATCHES, text, gap);
     }
 
-    private static @Nullable DecodedObject read(
-            ByteString value, long modRevision, FieldTree wanted)
+    static @Nullable DecodedObject read(ByteString value, long modRevision, FieldTree wanted)
             throws StreamConstraintsException {
         DecodedObject object = KubernetesValues.decodePart(value, wanted);
         ByteString fromCbor = CborObjects.toJson(value);

@@ -213,6 +213,7 @@ public final class Applier {
             case LEVEL_RAISE -> raiseLevel(command.getLevelRaise(), context.batch());
             case MODE_CHANGE -> new ModeApplier(context, stores).apply(command.getModeChange());
             case IMPORT_PART -> new ImportApplier(context, stores).apply(command.getImportPart());
+            case INDEX_CHANGE -> stores.indexes().apply(context.batch(), command.getIndexChange());
             case ALARM -> AlarmApplier.apply(context, stores.alarms(), command.getAlarm());
             case AUTH_ENABLE,
                     AUTH_DISABLE,

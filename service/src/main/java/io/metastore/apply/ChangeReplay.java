@@ -75,6 +75,9 @@ public final class ChangeReplay {
         if (changes.hasAccess()) {
             replace(changes.getAccess());
         }
+        if (changes.hasIndexes() || changes.getTimeMillis() > 0) {
+            stores.indexes().replace(batch, changes.getIndexes());
+        }
         long compact = changes.getCompactRevision();
         if (compact > 0 && compact > Revisions.of(batch).compact()) {
             stores.keys().compact(batch, compact);

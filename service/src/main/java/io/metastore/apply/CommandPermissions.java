@@ -43,6 +43,7 @@ final class CommandPermissions {
                     AUTH_ROLE_DELETE,
                     AUTH_ROLE_GRANT_PERMISSION,
                     AUTH_ROLE_REVOKE_PERMISSION,
+                    INDEX_CHANGE,
                     TENANT_CHANGE ->
                     access.root();
             default -> {}

@@ -69,6 +69,7 @@ final class Guards {
                     LEASE_REVOKE,
                     LEASE_KEEP_ALIVE,
                     LEASE_EXPIRY,
+                    INDEX_CHANGE,
                     AUTH_ENABLE,
                     AUTH_DISABLE,
                     AUTH_USER_ADD,

@@ -11,6 +11,7 @@ import io.metastore.command.StandbyOutcome;
 import io.metastore.engine.WriteBatch;
 import io.metastore.feed.Changes;
 import io.metastore.feed.ImportStep;
+import io.metastore.level.Level;
 import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.row.MetaRows;
 import io.metastore.standby.StandbyStore;
@@ -78,7 +79,9 @@ final class ImportApplier {
         try {
             var check =
                     new ImportCheck(
-                            context.begin(), stores.standby().applied(), stores.isDefault());
+                            context.begin(),
+                            stores.standby().applied(),
+                            stores.level().isAtLeast(Level.TENANTS));
             forEachStep(data, check::step);
             check.end();
         } catch (IllegalArgumentException wrong) {
@@ -121,7 +124,10 @@ final class ImportApplier {
             }
             // The lease clock of a standby stands still, and catches up with that of the log.
             case REPEATABLE ->
-                    new RetryTable(batch, context.leaseClockMillis(), RetryTable.requestsMax(false))
+                    new RetryTable(
+                                    batch,
+                                    context.leaseClockMillis(),
+                                    RetryTable.requestsMax(stores.isDefault()))
                             .add(step.getRepeatable());
             case STEP_NOT_SET -> throw new IllegalStateException("it was rejected");
         }

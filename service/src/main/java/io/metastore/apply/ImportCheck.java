@@ -37,9 +37,11 @@ final class ImportCheck {
     /** Leaves room for the jumps of promotions. */
     private static final long REVISION_MAX = Long.MAX_VALUE / 2;
 
+    private static final String NEWER = "the follower is newer than the level of the cluster";
+
     private final WriteTxn stored;
     private final boolean loading;
-    private final boolean ofDefault;
+    private final boolean hasLevelOfTenants;
     private final Map<ByteString, Optional<KeyMetadata>> changed = new HashMap<>();
     private byte[] lastRow;
     private long revision;
@@ -51,9 +53,10 @@ final class ImportCheck {
 
     /**
      * @param stored only reads
+     * @param hasLevelOfTenants whether the cluster takes indexes and repeatable writes
      */
-    ImportCheck(WriteTxn stored, StandbyState state, boolean ofDefault) {
-        this.ofDefault = ofDefault;
+    ImportCheck(WriteTxn stored, StandbyState state, boolean hasLevelOfTenants) {
+        this.hasLevelOfTenants = hasLevelOfTenants;
         this.stored = stored;
         this.loading = state.getMode() == Mode.LOADING;
         this.lastRow = state.getLastRow().toByteArray();
@@ -77,8 +80,7 @@ final class ImportCheck {
             case END -> base(step.getEnd());
             case START -> requireKnown(step.getStart());
             case REPEATABLE -> {
-                // Members below level 7 would not know the step.
-                require(!ofDefault, "the follower is newer than the level of the cluster");
+                require(hasLevelOfTenants, NEWER);
                 var unused = RetryTable.responseOf(step.getRepeatable());
             }
             case STEP_NOT_SET -> require(false, "a step is empty");
@@ -93,6 +95,9 @@ final class ImportCheck {
 
     private void changes(Changes step) {
         requireKnown(step);
+        require(hasLevelOfTenants || !step.hasIndexes(), NEWER);
+        requireKnown(step.getIndexes());
+        step.getIndexes().getIndexesList().forEach(ImportCheck::requireKnown);
         for (GrantedLease lease : step.getLeasesList()) {
             requireKnown(lease);
             require(lease.getTtlSeconds() <= TTL_SECONDS_MAX, "the TTL of a lease is too large");
@@ -198,9 +203,7 @@ final class ImportCheck {
     }
 
     private static void requireKnown(Message message) {
-        require(
-                message.getUnknownFields().getSerializedSize() == 0,
-                "the follower is newer than the level of the cluster");
+        require(message.getUnknownFields().getSerializedSize() == 0, NEWER);
     }
 
     private static void require(boolean condition, String problem) {

@@ -4,6 +4,7 @@ import io.metastore.alarm.AlarmStore;
 import io.metastore.auth.AuthStore;
 import io.metastore.engine.Engine;
 import io.metastore.engine.TenantEngine;
+import io.metastore.index.IndexStore;
 import io.metastore.lease.LeaseStore;
 import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
@@ -25,6 +26,7 @@ public record StateStores(
         AuthStore auth,
         LevelStore level,
         StandbyStore standby,
+        IndexStore indexes,
         TenantStore tenants,
         AlarmStore clusterAlarms) {
 
@@ -50,6 +52,7 @@ public record StateStores(
                 new AuthStore(engine),
                 level,
                 new StandbyStore(engine),
+                new IndexStore(engine),
                 new TenantStore(engine),
                 alarms);
     }
@@ -64,6 +67,7 @@ public record StateStores(
                 new AuthStore(engine),
                 level,
                 new StandbyStore(engine),
+                new IndexStore(engine),
                 tenants,
                 clusterAlarms);
     }
@@ -82,5 +86,6 @@ public record StateStores(
         alarms.reload();
         auth.reload();
         standby.reload();
+        indexes.reload();
     }
 }

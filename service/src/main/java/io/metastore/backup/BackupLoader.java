@@ -40,6 +40,7 @@ final class BackupLoader {
         loadLeases(database);
         attachKeys();
         loadAlarms(database);
+        IndexBucket.load(database, engine);
         inBatches(
                 database,
                 TimeBucket.NAME,

@@ -96,6 +96,7 @@ public final class BaseSteps implements AutoCloseable {
     public void rows(Consumer<ImportStep> receiver) {
         Changes.Builder leases = Changes.newBuilder().setAllLeases(true);
         visit(Buckets.LEASE, (key, value) -> leases.addLeases(lease(value)));
+        IndexBucket.read(database).ifPresent(leases::setIndexes);
         receiver.accept(ImportStep.newBuilder().setChanges(leases).build());
         BoltBucket history = database.bucket(Buckets.KEY);
         if (history != null) {

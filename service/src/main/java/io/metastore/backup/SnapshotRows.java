@@ -54,6 +54,7 @@ final class SnapshotRows implements BoltSource {
         writeMembers(rows);
         rows.bucket(Buckets.text(Buckets.MEMBERS_REMOVED));
         writeMeta(rows);
+        IndexBucket.write(snapshot, rows);
         TimeBucket.write(snapshot, rows);
     }
 

@@ -16,6 +16,7 @@ final class ProgramHelp {
               undo         Lists the latest changes below a prefix, or takes them back (also: restore-keys).
               ls, tree, du, find, history, diff, edit
                            Browse keys and compare revisions.
+              index        Manages indexes, which make find fast.
               export, import, make-mirror
                            Copy keys to files and to other clusters.
               lease, lock, elect

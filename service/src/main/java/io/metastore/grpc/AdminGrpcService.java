@@ -1,12 +1,17 @@
 package io.metastore.grpc;
 
 import io.grpc.Status;
+import io.metastore.api.admin.AddIndexRequest;
 import io.metastore.api.admin.BackupReport;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.FinishUpgradeResponse;
 import io.metastore.api.admin.ImportRequest;
+import io.metastore.api.admin.IndexResponse;
+import io.metastore.api.admin.ListIndexesRequest;
+import io.metastore.api.admin.ListIndexesResponse;
 import io.metastore.api.admin.MutinyAdminGrpc;
+import io.metastore.api.admin.RemoveIndexRequest;
 import io.metastore.api.admin.ReportBackupResponse;
 import io.metastore.api.admin.RevisionAtRequest;
 import io.metastore.api.admin.RevisionAtResponse;
@@ -29,6 +34,7 @@ import io.metastore.node.Node;
 import io.metastore.node.Tenant;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
+import io.metastore.node.index.IndexService;
 import io.metastore.node.maintenance.BackupReports;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.standby.StandbyRejectedException;
@@ -50,6 +56,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final UpgradeService upgrades;
     private final TimeService times;
     private final BrowseService browse;
+    private final IndexService indexes;
     private final TopService top;
     private final SpaceService space;
     private final StandbyService standby;
@@ -67,6 +74,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
         backups = tenant.member().backupReports();
         times = tenant.times();
         browse = tenant.browsing();
+        indexes = tenant.indexService();
         space = tenant.space();
         standby = tenant.standby();
     }
@@ -79,6 +87,21 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     @Override
     public Uni<SearchResponse> search(SearchRequest request) {
         return calls.unary(request, (search, caller) -> SearchCall.run(browse, search, caller));
+    }
+
+    @Override
+    public Uni<IndexResponse> addIndex(AddIndexRequest request) {
+        return calls.unary(request, (asked, caller) -> checked(indexes.add(asked, caller)));
+    }
+
+    @Override
+    public Uni<ListIndexesResponse> listIndexes(ListIndexesRequest request) {
+        return calls.unary(request, indexes::list);
+    }
+
+    @Override
+    public Uni<IndexResponse> removeIndex(RemoveIndexRequest request) {
+        return calls.unary(request, indexes::remove);
     }
 
     @Override

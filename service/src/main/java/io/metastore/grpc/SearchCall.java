@@ -61,6 +61,8 @@ final class SearchCall {
                         .setWithUnknownFields(found.omissions().unknownFields())
                         .setKubernetesRelease(KubernetesValues.RELEASE)
                         .setRestricted(found.restricted())
+                        .setIndex(found.index())
+                        .setScanReason(found.scanReason())
                         .setNext(Objects.requireNonNullElse(found.next(), ByteString.EMPTY));
         for (Found.Hit hit : found.hits()) {
             response.addHits(

@@ -61,7 +61,7 @@ public enum Level {
             "metastore.v1.ImportRequest.more",
             "metastore.v1.ImportRequest.primary_revision"),
 
-    /** A cluster can have tenants, whose rows are in keyspaces of their own. */
+    /** A cluster can have tenants, whose rows are in keyspaces of their own, and indexes. */
     TENANTS(
             7,
             "0.4.0",
@@ -99,7 +99,14 @@ public enum Level {
             "metastore.v1.TenantLimits.watchers",
             "metastore.v1.TenantLimits.connections",
             "metastore.v1.TenantLimits.leases",
-            "metastore.v1.TenantLimits.keys_per_write");
+            "metastore.v1.TenantLimits.keys_per_write",
+            "metastore.Command.index_change",
+            "metastore.IndexChange.index",
+            "metastore.IndexChange.remove",
+            "metastore.IndexChange.indexes_max",
+            "metastore.v1.Index.name",
+            "metastore.v1.Index.prefix",
+            "metastore.v1.Index.field");
 
     /** The highest level that this program can run at. */
     public static final Level HIGHEST = values()[values().length - 1];

@@ -2,6 +2,7 @@ package io.metastore.mvcc;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
+import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
@@ -11,6 +12,8 @@ import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.IndexKey;
 import io.metastore.mvcc.row.Records;
 import io.metastore.mvcc.row.Revision;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
  * Reads history page by page. Each page uses its own snapshot, so a slow reader holds nothing
@@ -72,6 +75,32 @@ public final class HistoryReader {
             }
         }
         return page.build(to + 1);
+    }
+
+    /** See {@link ReadTxn#visitHistory}. */
+    static long visit(
+            View view,
+            long after,
+            long last,
+            BooleanSupplier goesOn,
+            BiConsumer<ChangeKind, KeyValue> visitor) {
+        byte[] start = HistoryKey.startOf(new Revision(after + 1, 0));
+        byte[] end = HistoryKey.startOf(new Revision(last + 1, 0));
+        try (Cursor cursor = view.scan(Keyspace.HISTORY, start, end, Direction.FORWARD)) {
+            for (long reached = after; cursor.next(); ) {
+                long main = HistoryKey.main(cursor.key());
+                if (main > reached && reached > after && !goesOn.getAsBoolean()) {
+                    return reached;
+                }
+                reached = main;
+                KeyValue stored = Records.parse(cursor.value());
+                // A row without a key marks a jump of the revision.
+                if (!stored.getKey().isEmpty()) {
+                    visitor.accept(HistoryKey.kind(cursor.key()), stored);
+                }
+            }
+        }
+        return last;
     }
 
     /** INDEX has the newest change of a key first, so this scans it backward. */

@@ -10,9 +10,12 @@ import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.View;
+import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.mvcc.row.Revisions;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -157,6 +160,22 @@ public final class ReadTxn implements ReadView, AutoCloseable {
      */
     public void visitChanges(ByteString key, long last, Predicate<Change> visitor) {
         new KeyChanges(snapshot, revisions.compact()).visit(key, last, visitor);
+    }
+
+    /**
+     * Passes the changes of all keys after a revision to the visitor, oldest first. Before the
+     * compact revision, deletions and superseded versions may be missing.
+     *
+     * @param last the last revision to look at, at least {@code after}
+     * @param goesOn is asked between two revisions
+     * @return the revision that it has reached
+     */
+    public long visitHistory(
+            long after,
+            long last,
+            BooleanSupplier goesOn,
+            BiConsumer<ChangeKind, KeyValue> visitor) {
+        return HistoryReader.visit(snapshot, after, last, goesOn, visitor);
     }
 
     /** Returns the versions at {@code revision}, or throws if it cannot be read. */

@@ -11,6 +11,7 @@ import io.metastore.node.access.UnavailableException;
 import io.metastore.node.admission.Alarms;
 import io.metastore.node.disk.DirectoryFigures;
 import io.metastore.node.health.MemberHealth;
+import io.metastore.node.index.IndexMemory;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MemberPublisher;
@@ -59,6 +60,7 @@ public final class Node implements AutoCloseable {
 
     final ApplyMeter meter;
     final Traffic traffic = new Traffic();
+    final IndexMemory indexMemory;
     private final NodeStats stats;
 
     private final MessageMemory messages;
@@ -122,6 +124,7 @@ public final class Node implements AutoCloseable {
                         settings.consensus().directory(),
                         settings.stateDirectory(),
                         environment.wallMillis());
+        indexMemory = new IndexMemory(() -> settings.values().whole("index-memory-bytes"));
         tenant = new Tenant(this, stores);
         tenants = new Tenants(this);
         // The administrator may have watchers in each.
@@ -164,6 +167,7 @@ public final class Node implements AutoCloseable {
 
         stats.measure(meters);
         messages.measure(meters);
+        indexMemory.measure(meters);
         directories.measure(meters);
         replication.disk().measure(meters);
         leadership().measure(meters);

@@ -25,6 +25,9 @@ import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.Restorer;
 import io.metastore.node.browse.StateReader;
 import io.metastore.node.browse.TimeService;
+import io.metastore.node.index.IndexMemory;
+import io.metastore.node.index.IndexService;
+import io.metastore.node.index.Indexes;
 import io.metastore.node.kv.KvReader;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.KvWriter;
@@ -77,7 +80,10 @@ import org.jspecify.annotations.Nullable;
  * and limit requests. Any thread.
  */
 public final class Tenant {
-    /** How often the leader looks for expired leases, and the watch hub for due reports. */
+    /**
+     * How often the leader looks for expired leases, the watch hub for due reports, and indexes for
+     * changes.
+     */
     static final long LEASE_TICK_MILLIS = 250;
 
     final MemberGate gate;
@@ -104,6 +110,8 @@ public final class Tenant {
     private final Callers callers;
     private final KvService kv;
     private final RepeatableWrites repeatableWrites;
+    private final Indexes indexes;
+    private final IndexService indexService;
     private final BrowseService browsing;
     private final TimeService times;
     private final SpaceService space;
@@ -199,9 +207,15 @@ public final class Tenant {
         callers = createCallers();
         kv = createKv();
         repeatableWrites = new RepeatableWrites(kv, reads, stores.engine(), headers);
+        indexes = createIndexes();
+        indexService = new IndexService(indexes, proposer, reads, settings.count("max-indexes"));
         browsing =
                 new BrowseService(
-                        reader, stores.keys().history(), new Restorer(kv), environment.nanoTime());
+                        reader,
+                        stores.keys().history(),
+                        new Restorer(kv),
+                        indexes,
+                        environment.nanoTime());
         times = new TimeService(reader, node.stores.level(), environment.wallMillis());
         space = new SpaceService(stores.keys(), node.guard, environment);
         leases = createLeases();
@@ -313,6 +327,16 @@ public final class Tenant {
                 settings::kvLimits);
     }
 
+    private Indexes createIndexes() {
+        IndexMemory memory =
+                scope == null
+                        ? node.indexMemory.part(1, () -> Long.MAX_VALUE)
+                        : node.indexMemory.part(
+                                TenantProposer.SHARES, () -> limits().getQuotaBytes());
+        return new Indexes(
+                stores.keys(), stores.state().indexes(), memory, node.guard, environment);
+    }
+
     private LeaseService createLeases() {
         return new LeaseService(
                 new LeaseReader(
@@ -353,6 +377,7 @@ public final class Tenant {
         maintenance.measure(meters);
         repeatableWrites.measure(meters);
         browsing.measure(meters);
+        indexes.measure(meters);
         leases.measure(meters);
     }
 
@@ -361,6 +386,7 @@ public final class Tenant {
         TaskScheduler timer = environment.timer();
         timer.every(LEASE_TICK_MILLIS, expirer::tick);
         timer.every(LEASE_TICK_MILLIS, () -> watches.tick(timer.nanoTime()));
+        timer.every(LEASE_TICK_MILLIS, indexes::tick);
         guards.start(environment.background());
         maintenance.start(environment.background());
     }
@@ -482,6 +508,14 @@ public final class Tenant {
 
     public BrowseService browsing() {
         return browsing;
+    }
+
+    public Indexes indexes() {
+        return indexes;
+    }
+
+    public IndexService indexService() {
+        return indexService;
     }
 
     /** When revisions were made. */

@@ -134,6 +134,7 @@ public final class Tenants {
                 tenant.expirer().expireIfDue();
                 leases = true;
             }
+            tenant.indexes().tick();
             if (tenant.watches().stats().streams() > 0) {
                 tenant.watches().tick(nowNanos);
                 watchers += tenant.watches().stats().watchers();
@@ -314,6 +315,7 @@ public final class Tenants {
         sums.remove(tenant);
         tenant.maintenance().compaction().setAutomatic(TenantScope.retention(0));
         tenant.watches().close();
+        tenant.indexes().close();
         listeners.forEach(listener -> listener.ended(tenant));
     }
 }

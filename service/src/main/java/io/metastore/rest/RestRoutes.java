@@ -11,6 +11,7 @@ import io.metastore.rest.access.AuthenticationResource;
 import io.metastore.rest.access.RoleResource;
 import io.metastore.rest.access.UserResource;
 import io.metastore.rest.browse.BrowseRoutes;
+import io.metastore.rest.browse.IndexEndpoints;
 import io.metastore.rest.browse.TimeEndpoints;
 import io.metastore.rest.cluster.AlarmResource;
 import io.metastore.rest.cluster.BackupReply;
@@ -245,6 +246,7 @@ public final class RestRoutes {
         routes.add(Route.post("/api/v1/locks", locks::lock));
         routes.add(Route.delete("/api/v1/locks/{key}", locks::unlock));
         routes.addAll(BrowseRoutes.of(tenant.browsing()));
+        routes.addAll(new IndexEndpoints(tenant.indexService()).routes());
         new TimeEndpoints(tenant.times()).addTo(routes);
         routes.addAll(RESOURCE_ROUTES);
         StatusResource status = new StatusResource(node);

@@ -51,6 +51,8 @@ final class ServingRows {
             max-open-calls|int 0 2147483647|0|RELOADABLE|Maximum number of gRPC calls in progress, including streams, for all clients together. 0 means 10000, plus one for every 64 KiB of heap.
             max-leases|int 0 2147483647|0|RELOADABLE|Maximum number of leases in the cluster. A member rejects further grants, but those that are under way may exceed it. 0 means no limit.
             max-tenants|int 0 100000|10000|RELOADABLE|Maximum number of tenants. This member adds no further ones.
+            max-indexes|int 0 1000|16|RELOADABLE|Maximum number of indexes of each tenant. This member adds no further ones.
+            index-memory-bytes|int 0|0|RELOADABLE|Memory for all indexes at this member. Searches scan instead of using an index that does not fit. 0 means a tenth of the heap.
             max-watchers|int 0|0|RELOADABLE|Maximum number of watchers for all clients together. 0 means 100000, plus one for every 4 KiB of heap.
             connection-start-timeout|duration|10s|RELOADABLE|Time that a new connection has until its first request, or until HTTP/2 has started.
             connection-overhead-bytes|int 1 2147483647|65536|EFFECTIVE|Bytes that a client may send each second on one HTTP/2 connection beside its requests, such as pings. A new connection may send four times as many at once.

@@ -26,7 +26,7 @@ const parametersOf = place => ({
 /** Searches step by step, so that the user sees hits early and can stop. */
 function useSearch(place) {
   const [state, setState] = useState({hits: [], scanned: 0, skipped: 0, running: true, more: false, problem: null,
-    restricted: false, stopped: false, tooLarge: 0, unknownFields: 0});
+    restricted: false, stopped: false, tooLarge: 0, unknownFields: 0, index: '', scanReason: ''});
   const controller = useRef(new AbortController());
   useEffect(() => {
     const {signal} = controller.current;
@@ -50,7 +50,7 @@ function useSearch(place) {
         next = data.continue;
         const full = hits.length >= HITS_MAX;
         setState({hits, scanned, skipped, running: Boolean(next) && !full, more: Boolean(next) && full, problem: null,
-          restricted, stopped: false, tooLarge, unknownFields});
+          restricted, stopped: false, tooLarge, unknownFields, index: data.index ?? '', scanReason: data.scanReason ?? ''});
       } while (next && hits.length < HITS_MAX);
     };
     run().catch(problem => {
@@ -67,7 +67,7 @@ function useSearch(place) {
 
 /** The keys below a prefix that contain a text or meet conditions. @param {{place: import('./place.js').Place}} props */
 export function SearchResults({place}) {
-  const {hits, scanned, skipped, tooLarge, unknownFields, running, more, problem, restricted, stopped, stop} =
+  const {hits, scanned, skipped, tooLarge, unknownFields, running, more, problem, restricted, stopped, stop, index: used, scanReason} =
     useSearch(place);
   const options = ['both', 'key', 'value'].map(value => ({value, text: t(`keys.in.${value}`)}));
   const shown = argument(place.prefix);
@@ -78,7 +78,8 @@ export function SearchResults({place}) {
       ${place.search && html`<${Select} quiet label=${t('keys.searchIn')} value=${place.in} options=${options}
         onChange=${value => { location.hash = addressOf(place, {...place, in: value}); }} />`}
       <span role="status">${t(more ? 'keys.firstHits' : 'keys.hits', {count: hits.length})}
-        <span class="quiet"> · ${t('keys.scanned', {count: scanned})}</span></span>
+        <span class="quiet"> · ${t('keys.scanned', {count: scanned})}${used && ` ${t('indexes.used', {name: used})}`}</span></span>
+      ${scanReason && html`<span>${t('indexes.unused', {reason: scanReason})}</span>`}
       ${skipped > 0 && html`<span>${t('keys.skipped', {count: skipped})}</span>`}
       ${tooLarge > 0 && html`<span class="warn">${t('keys.tooLargeToSearch', {count: tooLarge})}</span>`}
       ${unknownFields > 0 && html`<span class="warn">${t('keys.unknownFields', {count: unknownFields})}</span>`}

@@ -83,6 +83,8 @@ final class LimitsPage {
             # Data
             Size of the data|quota-backend-bytes|etcd_server_quota_backend_bytes|`etcdserver: mvcc: database space exceeded`, and the alarm NOSPACE
             Tenants|max-tenants|metastore_tenants|`tenant add` is rejected.
+            Indexes of one tenant|max-indexes|metastore_indexes|`index add` is rejected.
+            Memory for all indexes|index-memory-bytes|metastore_index_memory_bytes|Searches [read all keys](queries.md#when-a-search-reads-all-keys) instead of using the index that does not fit.
             Free space on the disk|disk-reserve-bytes|metastore_disk_level|`etcdserver: mvcc: database space exceeded` for writes that add data
             """;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.admin.IndexList;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
@@ -36,7 +37,7 @@ final class ImportCheckTest {
                     new ImportCheck(
                             member.store.write(batch),
                             StandbyState.newBuilder().setMode(StandbyState.Mode.STANDBY).build(),
-                            true);
+                            false);
             for (Changes.Builder step : steps) {
                 check.step(ImportStep.newBuilder().setChanges(step).build());
             }
@@ -48,6 +49,12 @@ final class ImportCheckTest {
     void a_fragment_of_a_watch_may_end_with_the_last_event_of_a_revision() {
         assertThatCode(() -> check(put(2).setPartial(true), empty(2), put(3)))
                 .doesNotThrowAnyException();
+    }
+
+    @Test
+    void indexes_need_their_level() {
+        assertThatThrownBy(() -> check(empty(1).setIndexes(IndexList.getDefaultInstance())))
+                .hasMessageContaining("newer than the level");
     }
 
     @Test
@@ -78,7 +85,7 @@ final class ImportCheckTest {
             new ImportCheck(
                             member.store.write(batch),
                             StandbyState.newBuilder().setMode(StandbyState.Mode.LOADING).build(),
-                            true)
+                            false)
                     .step(ImportStep.newBuilder().setRow(row).build());
         }
     }

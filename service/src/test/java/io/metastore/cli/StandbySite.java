@@ -7,9 +7,14 @@ import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
+import io.metastore.api.admin.AddIndexRequest;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.Index;
+import io.metastore.api.admin.IndexStatus;
+import io.metastore.api.admin.ListIndexesRequest;
+import io.metastore.api.admin.RemoveIndexRequest;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.etcdserverpb.AuthEnableRequest;
@@ -30,7 +35,9 @@ import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.grpc.SoloServer;
 import io.metastore.node.SoloMember;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** A cluster of one member without a disk, and a client of it. */
 final class StandbySite implements AutoCloseable {
@@ -134,6 +141,30 @@ final class StandbySite implements AutoCloseable {
 
     void compact(long revision) {
         var unused = kv().compact(CompactionRequest.newBuilder().setRevision(revision).build());
+    }
+
+    void addIndex(String name) {
+        var index = Index.newBuilder().setName(name).setField("f");
+        var unused =
+                AdminGrpc.newBlockingStub(channel)
+                        .addIndex(AddIndexRequest.newBuilder().setIndex(index).build());
+    }
+
+    void removeIndex(String name) {
+        var unused =
+                AdminGrpc.newBlockingStub(channel)
+                        .removeIndex(RemoveIndexRequest.newBuilder().setName(name).build());
+    }
+
+    /** By the names of the indexes. */
+    Map<String, Long> indexedKeys() {
+        return AdminGrpc.newBlockingStub(channel)
+                .listIndexes(ListIndexesRequest.getDefaultInstance())
+                .getIndexesList()
+                .stream()
+                .collect(
+                        Collectors.toMap(
+                                status -> status.getIndex().getName(), IndexStatus::getKeys));
     }
 
     /** One step of a switch, as a command that is killed afterwards. */

@@ -11,6 +11,7 @@ import io.grpc.stub.StreamObserver;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.ImportRequest;
+import io.metastore.api.admin.Index;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusRequest;
 import io.metastore.api.admin.StandbyStatusResponse;
@@ -23,17 +24,27 @@ import io.metastore.api.etcdserverpb.WatchGrpc;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.backup.RestoreOptions;
 import io.metastore.cli.etcdctl.CannedServer;
+import io.metastore.continuous.Catalog;
+import io.metastore.continuous.DirectoryShelf;
+import io.metastore.continuous.Location;
+import io.metastore.continuous.PointSearch;
+import io.metastore.continuous.Replay;
+import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.feed.HistoryRow;
 import io.metastore.feed.ImportStep;
+import io.metastore.index.IndexStore;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.node.SoloMember;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -370,6 +381,51 @@ final class StandbyTest {
 
         awaitEqual(follow(a, b, "--backup=" + location));
         assertThat(b.status().getState().getObstacle()).isEmpty();
+    }
+
+    private List<String> restoredIndexes(Path location) {
+        try (var engine = new MemoryEngine()) {
+            Catalog catalog = Catalog.read(Location.open(new DirectoryShelf(location), null));
+            new Replay(
+                            catalog,
+                            new PointSearch(catalog, 0).newest(),
+                            directory.resolve("replay"),
+                            Replay.Watchers.NONE)
+                    .load(engine, RestoreOptions.DEFAULT);
+            return IndexStore.read(engine).getIndexesList().stream().map(Index::getName).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void a_standby_and_a_continuous_backup_follow_the_declarations_of_indexes() throws Exception {
+        a.put("k", "{\"f\":1}");
+        a.addIndex("first");
+        Path location = directory.resolve("location");
+        var agent =
+                new BackgroundRun(
+                        running,
+                        List.of(
+                                "backup",
+                                "run",
+                                location.toString(),
+                                "--interval=100ms",
+                                "--endpoints=" + a.url,
+                                "--work-dir=" + directory.resolve("agent")));
+        agent.await("a base", () -> agent.run.err().contains("can restore"));
+        BackgroundRun follower = equalFollower();
+        follower.await("the index", () -> b.indexedKeys().equals(Map.of("first", 1L)));
+        assertThatThrownBy(() -> b.removeIndex("first")).hasMessageContaining("is a standby");
+
+        a.removeIndex("first");
+        follower.await("its removal", () -> b.indexedKeys().isEmpty());
+        a.addIndex("second");
+        agent.await("the change", () -> restoredIndexes(location).equals(List.of("second")));
+
+        a.addIndex("last");
+        assertThat(run("switch", a, b, "--yes")).as(tool.err()).isZero();
+        assertThat(b.indexedKeys()).containsOnlyKeys("last", "second");
     }
 
     @Test

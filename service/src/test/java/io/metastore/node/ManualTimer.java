@@ -37,6 +37,13 @@ public final class ManualTimer extends ScheduledThreadPoolExecutor {
         passMillis(0);
     }
 
+    /** Runs the task that was added first, if there is one. */
+    public void runFirst() {
+        if (!tasks.isEmpty()) {
+            tasks.remove(0).run();
+        }
+    }
+
     public void passMillis(long millis) {
         long end = nowNanos + millis * 1_000_000;
         while (true) {

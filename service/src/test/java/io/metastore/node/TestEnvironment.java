@@ -62,6 +62,11 @@ public final class TestEnvironment implements NodeExecutors, NodeEvents {
     }
 
     @Override
+    public Executor indexing() {
+        return timer;
+    }
+
+    @Override
     public Executor hashes() {
         return Runnable::run;
     }

@@ -10,6 +10,7 @@ import io.metastore.cli.etcdctl.browse.EditCommand;
 import io.metastore.cli.etcdctl.browse.FindCommand;
 import io.metastore.cli.etcdctl.browse.FolderCommands;
 import io.metastore.cli.etcdctl.browse.HistoryCommand;
+import io.metastore.cli.etcdctl.browse.IndexCommands;
 import io.metastore.cli.etcdctl.browse.SizeCommand;
 import io.metastore.cli.etcdctl.cluster.AlarmCommands;
 import io.metastore.cli.etcdctl.cluster.CheckConsistencyCommand;
@@ -73,6 +74,7 @@ enum CommandTable {
     TREE,
     DU,
     FIND,
+    INDEX,
     HISTORY,
     DIFF,
     RESTORE_KEYS,
@@ -125,6 +127,7 @@ enum CommandTable {
             case TREE -> FolderCommands.tree();
             case DU -> SizeCommand.command();
             case FIND -> FindCommand.command();
+            case INDEX -> IndexCommands.command();
             case HISTORY -> HistoryCommand.command();
             case DIFF -> RevisionCommands.diff();
             case RESTORE_KEYS -> RevisionCommands.restoreKeys();

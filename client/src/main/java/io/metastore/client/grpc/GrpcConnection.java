@@ -13,6 +13,9 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.metastore.api.EtcdError;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.SearchRequest;
+import io.metastore.api.admin.SearchResponse;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
@@ -23,6 +26,8 @@ import io.metastore.api.etcdserverpb.WatchGrpc;
 import io.metastore.client.kv.MetaStoreException;
 import io.metastore.client.kv.Range;
 import io.metastore.client.kv.RangeAnswer;
+import io.metastore.client.kv.Search;
+import io.metastore.client.kv.SearchAnswer;
 import io.metastore.client.kv.Txn;
 import io.metastore.client.kv.TxnAnswer;
 import io.metastore.client.recipe.Failures;
@@ -140,6 +145,28 @@ public final class GrpcConnection implements Connection {
         return calls.repeatable(KVGrpc.getRangeMethod(), Requests.range(range))
                 .thenApply(
                         response -> Responses.range(response, response.getHeader().getRevision()));
+    }
+
+    @Override
+    public CompletionStage<SearchAnswer> search(Search search) {
+        return searchOn(Requests.search(search), new ArrayList<>());
+    }
+
+    private CompletionStage<SearchAnswer> searchOn(
+            SearchRequest request, List<SearchResponse> pages) {
+        return calls.repeatable(AdminGrpc.getSearchMethod(), request)
+                .thenCompose(
+                        page -> {
+                            pages.add(page);
+                            return page.getNext().isEmpty()
+                                    ? CompletableFuture.completedFuture(Responses.search(pages))
+                                    : searchOn(
+                                            request.toBuilder()
+                                                    .setRevision(page.getRevision())
+                                                    .setFrom(page.getNext())
+                                                    .build(),
+                                            pages);
+                        });
     }
 
     /** May leave a lease that nobody renews if the first attempt has got no response. */

@@ -2,6 +2,7 @@ package io.metastore.client.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.metastore.api.admin.SearchRequest;
 import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.Compare.CompareResult;
 import io.metastore.api.etcdserverpb.Compare.CompareTarget;
@@ -20,6 +21,7 @@ import io.metastore.client.kv.Delete;
 import io.metastore.client.kv.Operation;
 import io.metastore.client.kv.Put;
 import io.metastore.client.kv.Range;
+import io.metastore.client.kv.Search;
 import io.metastore.client.kv.Txn;
 
 /** Converts requests to messages. */
@@ -32,6 +34,16 @@ final class Requests {
         txn.operations().forEach(operation -> request.addSuccess(operation(operation)));
         txn.otherwise().forEach(operation -> request.addFailure(operation(operation)));
         return request.build();
+    }
+
+    static SearchRequest search(Search search) {
+        return SearchRequest.newBuilder()
+                .setPrefix(bytes(search.prefix()))
+                .setSelector(search.selector())
+                .setWhere(search.where())
+                .setSelect(search.select())
+                .setRevision(search.revision())
+                .build();
     }
 
     static RangeRequest range(Range range) {

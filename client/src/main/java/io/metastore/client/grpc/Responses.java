@@ -2,6 +2,7 @@ package io.metastore.client.grpc;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import io.metastore.api.admin.SearchResponse;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.ResponseOp;
 import io.metastore.api.etcdserverpb.TxnResponse;
@@ -15,6 +16,7 @@ import io.metastore.client.kv.KeyValue;
 import io.metastore.client.kv.MetaStoreException;
 import io.metastore.client.kv.PutAnswer;
 import io.metastore.client.kv.RangeAnswer;
+import io.metastore.client.kv.SearchAnswer;
 import io.metastore.client.kv.TxnAnswer;
 import java.util.List;
 
@@ -37,6 +39,24 @@ final class Responses {
                 revision,
                 response.getKvsList().stream().map(Responses::keyValue).toList(),
                 response.getMore());
+    }
+
+    static SearchAnswer search(List<SearchResponse> pages) {
+        SearchResponse worst =
+                pages.stream()
+                        .filter(page -> page.getIndex().isEmpty())
+                        .findFirst()
+                        .orElse(pages.get(0));
+        return new SearchAnswer(
+                worst.getRevision(),
+                pages.stream()
+                        .flatMap(page -> page.getHitsList().stream())
+                        .map(hit -> new SearchAnswer.Hit(keyValue(hit.getKv()), hit.getFields()))
+                        .toList(),
+                worst.getIndex(),
+                worst.getScanReason(),
+                pages.stream().mapToLong(page -> page.getEncrypted() + page.getUnreadable()).sum(),
+                pages.stream().mapToLong(SearchResponse::getWithUnknownFields).sum());
     }
 
     static List<KeyEvent> events(WatchResponse response) {

@@ -1,10 +1,14 @@
 package io.metastore.client.spi;
 
+import io.metastore.client.kv.MetaStoreException;
 import io.metastore.client.kv.Range;
 import io.metastore.client.kv.RangeAnswer;
+import io.metastore.client.kv.Search;
+import io.metastore.client.kv.SearchAnswer;
 import io.metastore.client.kv.Txn;
 import io.metastore.client.kv.TxnAnswer;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -17,6 +21,18 @@ public interface Connection extends AutoCloseable {
 
     /** Reads keys. The response reflects every write that was acknowledged before. */
     CompletionStage<RangeAnswer> range(Range range);
+
+    /**
+     * Finds all keys whose values meet conditions, at one revision. Fails with UNIMPLEMENTED on
+     * etcd, and with a connection that only knows its interface.
+     */
+    default CompletionStage<SearchAnswer> search(Search search) {
+        return CompletableFuture.failedFuture(
+                new MetaStoreException(
+                        "UNIMPLEMENTED",
+                        "this connection cannot search; use MetaStore.connect",
+                        null));
+    }
 
     /** Creates a lease. The store may grant a longer time to live. */
     CompletionStage<Lease> grant(Duration ttl);

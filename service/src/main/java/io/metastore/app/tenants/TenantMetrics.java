@@ -44,6 +44,10 @@ public final class TenantMetrics {
                             "The connections of a tenant to this member.",
                             tenant -> tenant.counts().connections().get()),
                     new Series(
+                            "metastore_tenant_index_memory_bytes",
+                            "The memory of the indexes of a tenant at this member.",
+                            tenant -> tenant.indexes().memoryBytes()),
+                    new Series(
                             "metastore_tenant_writes_total",
                             "Writes of a tenant at this member.",
                             tenant -> tenant.counts().writes()),

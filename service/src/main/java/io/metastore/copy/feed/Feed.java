@@ -164,7 +164,8 @@ public final class Feed implements AutoCloseable {
                     new FeedReader.Source(
                             site,
                             etcd ? formOfEtcd : Watch.Form.FRAGMENTS,
-                            release(site, status) >= 5016);
+                            release(site, status) >= 5016,
+                            etcd);
             reader = new FeedReader(source, from, periodMillis, new Steps());
         } catch (StatusRuntimeException e) {
             throw failed(e);

@@ -1,8 +1,12 @@
 package io.metastore.copy.feed;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.ListIndexesRequest;
+import io.metastore.api.admin.ListIndexesResponse;
 import io.metastore.api.etcdserverpb.AuthGrpc;
 import io.metastore.api.etcdserverpb.AuthStatusRequest;
 import io.metastore.api.etcdserverpb.AuthStatusResponse;
@@ -20,6 +24,7 @@ import io.metastore.feed.RevisionJump;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +71,7 @@ final class FeedReader implements AutoCloseable {
      *
      * @param keepsDeletions whether the compact revision still has all its events
      */
-    record Source(Site site, Watch.Form form, boolean keepsDeletions) {}
+    record Source(Site site, Watch.Form form, boolean keepsDeletions, boolean isEtcd) {}
 
     private final Site site;
     private final Host host;
@@ -88,6 +93,9 @@ final class FeedReader implements AutoCloseable {
     private long silentMillis;
     private boolean marked;
 
+    /** Until the cluster turns out to be etcd or an older MetaStore. */
+    private boolean asksForIndexes;
+
     /**
      * @param from the default instance to begin at the current revision
      * @param periodMillis the time between marks
@@ -99,6 +107,7 @@ final class FeedReader implements AutoCloseable {
         this.periodMillis = periodMillis;
         this.receiver = receiver;
         this.leases = new LeaseFeed(site);
+        this.asksForIndexes = !source.isEtcd();
         this.markDueMillis = host.steadyMillis();
         ResponseHeader now = current();
         position = from;
@@ -302,8 +311,17 @@ final class FeedReader implements AutoCloseable {
             var asked =
                     site.send(
                             AuthGrpc.getAuthStatusMethod(), AuthStatusRequest.getDefaultInstance());
+            var indexes =
+                    asksForIndexes
+                            ? site.send(
+                                    AdminGrpc.getListIndexesMethod(),
+                                    ListIndexesRequest.getDefaultInstance())
+                            : null;
             ResponseHeader now = current();
             AuthStatusResponse auth = site.await(asked, site.timeoutMillis());
+            if (indexes != null) {
+                addIndexes(indexes, next);
+            }
             if (now.getClusterId() != position.getClusterId()
                     || now.getRevision() < position.getRevision()) {
                 throw Responses.failure("another cluster responds");
@@ -321,6 +339,21 @@ final class FeedReader implements AutoCloseable {
                         Users.version(auth.getAuthRevision(), auth.getEnabled()),
                         askedMillis);
             }
+        }
+    }
+
+    /** Each mark has all declarations, so a receiver needs to remember none. */
+    private void addIndexes(CompletableFuture<ListIndexesResponse> asked, Changes.Builder mark) {
+        mark.clearIndexes();
+        try {
+            site.await(asked, site.timeoutMillis())
+                    .getIndexesList()
+                    .forEach(status -> mark.getIndexesBuilder().addIndexes(status.getIndex()));
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            asksForIndexes = false;
         }
     }
 

@@ -63,6 +63,7 @@ public final class Epoch implements AutoCloseable {
     private final ImportSender sender;
     private final CompletableFuture<?> thread;
     private volatile Channel channel;
+    private boolean lacksIndexes;
 
     /** Takes over the standby, unless it has changed since it had the status of the claim. */
     public Epoch(Site target, ChangeModeRequest.Builder claim, Observer observer) {
@@ -153,6 +154,11 @@ public final class Epoch implements AutoCloseable {
         sender.primaryIsAt(revision);
     }
 
+    /** Whether indexes have been left out, because the level of the standby is too low. */
+    boolean lacksIndexes() {
+        return lacksIndexes;
+    }
+
     /** Throws what has ended the epoch, if anything has. */
     void check() {
         Host.check(thread);
@@ -160,7 +166,16 @@ public final class Epoch implements AutoCloseable {
 
     /** Passes a step to the standby, and waits until there is room for more. */
     void send(ImportStep step) {
-        sender.add(step);
+        if (step.getChanges().hasIndexes() && !status().getTakesIndexes()) {
+            // An index of the source must not end the copy.
+            lacksIndexes = true;
+            sender.add(
+                    step.toBuilder()
+                            .setChanges(step.getChanges().toBuilder().clearIndexes())
+                            .build());
+        } else {
+            sender.add(step);
+        }
         await(sender::hasRoom);
     }
 

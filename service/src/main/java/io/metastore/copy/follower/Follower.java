@@ -55,6 +55,7 @@ public final class Follower {
     private boolean wasStandby;
     private boolean standsBy;
     private boolean hasReachedSource;
+    private boolean hasMissedIndexes;
     private int breaks;
     private String remedy = REMEDY;
 
@@ -213,6 +214,11 @@ public final class Follower {
                             }
                         });
                 epoch.check();
+                if (epoch.lacksIndexes() && !hasMissedIndexes) {
+                    hasMissedIndexes = true;
+                    log.log(
+                            "the standby gets the indexes of the source only after metastore upgrade finish there");
+                }
                 if (epoch.status().getState().getMarkUnixMillis() != markMillis) {
                     breaks = 0;
                 }

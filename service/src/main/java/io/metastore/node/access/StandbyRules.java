@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.ImportRequest;
+import io.metastore.api.admin.ListIndexesRequest;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.AuthRoleGetRequest;
@@ -32,7 +33,10 @@ import org.jspecify.annotations.Nullable;
  * accepted that. While it loads, its keys are no state that the primary ever had.
  */
 final class StandbyRules {
-    /** They are about the cluster itself, its tenants, its users, or the IDs of its leases. */
+    /**
+     * They are about the cluster itself, its tenants, its users, its indexes, or the IDs of its
+     * leases.
+     */
     private static final Set<Class<? extends Message>> ALWAYS =
             Set.of(
                     ChangeModeRequest.class,
@@ -47,6 +51,7 @@ final class StandbyRules {
                     FinishUpgradeRequest.class,
                     DowngradeRequest.class,
                     LeaseLeasesRequest.class,
+                    ListIndexesRequest.class,
                     AuthUserGetRequest.class,
                     AuthUserListRequest.class,
                     AuthRoleGetRequest.class,

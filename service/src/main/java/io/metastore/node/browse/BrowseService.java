@@ -3,12 +3,19 @@ package io.metastore.node.browse;
 import com.google.protobuf.ByteString;
 import io.metastore.metrics.Meters;
 import io.metastore.mvcc.HistoryReader;
+import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.access.Caller;
+import io.metastore.node.index.Indexes;
+import io.metastore.node.index.Lookup;
 import io.metastore.node.traffic.Target;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * Shows what is and was in the store, and puts it back. Each request does a limited amount of work
@@ -20,11 +27,17 @@ public final class BrowseService {
     private final StateReader reader;
     private final ChangeReader changes;
     private final Restorer restorer;
+    private final Indexes indexes;
     private final LongSupplier nanoTime;
     private final Searchers searchers = new Searchers();
 
     public BrowseService(
-            StateReader reader, HistoryReader history, Restorer restorer, LongSupplier nanoTime) {
+            StateReader reader,
+            HistoryReader history,
+            Restorer restorer,
+            Indexes indexes,
+            LongSupplier nanoTime) {
+        this.indexes = indexes;
         this.reader = reader;
         this.changes = new ChangeReader(history);
         this.restorer = restorer;
@@ -108,23 +121,47 @@ public final class BrowseService {
                 });
     }
 
-    /** Searches for a text or for fields. A user can run one search at a time. */
+    /**
+     * Searches for a text or for fields. A user can run one search at a time, besides those that an
+     * index narrows down to a few keys.
+     */
     public CompletionStage<Found> find(FindRequest request, Caller caller) {
-        KeyRange range = KeyRange.ofPrefix(request.prefix());
-        return searchers.run(
-                caller,
+        Lookup lookup = indexes.lookup(request.prefix(), request.query());
+        Supplier<CompletionStage<Found>> alone =
                 () ->
-                        reader.read(
-                                Target.ofPrefix(request.prefix()),
-                                request.at().serializable(),
+                        searchers.run(
                                 caller,
-                                (txn, room) ->
-                                        new TextSearch(
-                                                        request,
-                                                        ReadAccess.within(range, caller),
-                                                        room,
-                                                        nanoTime)
-                                                .run(txn)));
+                                () ->
+                                        search(
+                                                request,
+                                                caller,
+                                                (search, txn) -> search.run(txn, lookup)));
+        if (!lookup.isNarrow()) {
+            return alone.get();
+        }
+        return search(
+                        request,
+                        caller,
+                        (search, txn) -> Optional.ofNullable(search.runWithIndex(txn, lookup)))
+                .thenCompose(
+                        found ->
+                                found.<CompletionStage<Found>>map(
+                                                CompletableFuture::completedFuture)
+                                        .orElseGet(alone));
+    }
+
+    private <T> CompletionStage<T> search(
+            FindRequest request, Caller caller, BiFunction<TextSearch, ReadTxn, T> run) {
+        KeyRange range = KeyRange.ofPrefix(request.prefix());
+        return reader.read(
+                Target.ofPrefix(request.prefix()),
+                request.at().serializable(),
+                caller,
+                (txn, room) ->
+                        run.apply(
+                                new TextSearch(
+                                        request, ReadAccess.within(range, caller), room, nanoTime),
+                                txn));
     }
 
     /** Puts keys back to an earlier revision, one step at a time, or shows what this would do. */

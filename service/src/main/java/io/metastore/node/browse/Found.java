@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param omissions those of them whose values a query could not read completely
  * @param next where the next step begins, or null if this was the last
  * @param restricted whether the caller may read only some of the keys. Only these are searched
+ * @param index the name of the index that this step has used; empty if it has scanned
+ * @param scanReason why it has not used an index that fits; otherwise empty
  */
 public record Found(
         long revision,
@@ -22,7 +24,9 @@ public record Found(
         long scanned,
         Omissions omissions,
         @Nullable ByteString next,
-        boolean restricted) {
+        boolean restricted,
+        String index,
+        String scanReason) {
     /**
      * A key that was found.
      *

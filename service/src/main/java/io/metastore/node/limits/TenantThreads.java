@@ -34,6 +34,7 @@ public final class TenantThreads implements NodeExecutors {
     private final Executor workers;
     private final Executor browsing;
     private final Executor replays;
+    private final Executor indexing;
     private final Executor defragmentation;
 
     public TenantThreads(NodeEnvironment environment, LongSupplier percent, TenantCounts counts) {
@@ -56,8 +57,10 @@ public final class TenantThreads implements NodeExecutors {
                             throw new RejectedExecutionException(
                                     "too many reads of the tenant wait");
                         });
-        // A watch stream has one read at a time, and defragmentations share their runs.
+        // A watch stream and the indexes have one read at a time, and defragmentations share their
+        // runs.
         replays = new Lane(node.replays(), () -> {});
+        indexing = new Lane(node.indexing(), () -> {});
         defragmentation = new Lane(node.defragmentation(), () -> {});
     }
 
@@ -171,6 +174,11 @@ public final class TenantThreads implements NodeExecutors {
     @Override
     public Executor snapshots() {
         return node.snapshots();
+    }
+
+    @Override
+    public Executor indexing() {
+        return indexing;
     }
 
     @Override

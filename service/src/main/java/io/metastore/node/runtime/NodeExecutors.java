@@ -26,6 +26,9 @@ public interface NodeExecutors extends AutoCloseable {
     /** One thread that reads history for watchers. */
     Executor replays();
 
+    /** One thread that builds indexes and keeps them up. */
+    Executor indexing();
+
     /** One thread that computes hashes. */
     Executor hashes();
 

@@ -27,6 +27,7 @@ final class NodeThreads implements NodeExecutors {
     private final ExecutorService snapshots = single("metastore-snapshot");
     private final ExecutorService replays = single("metastore-replay");
     private final ExecutorService defragmentation = single("metastore-defragment");
+    private final ExecutorService indexing = single("metastore-index");
     private final ExecutorService hashes = single("metastore-hash");
     private final ScheduledExecutorService passwords = scheduled("metastore-password");
     private final ExecutorService backups =
@@ -91,6 +92,11 @@ final class NodeThreads implements NodeExecutors {
     }
 
     @Override
+    public Executor indexing() {
+        return indexing;
+    }
+
+    @Override
     public Executor hashes() {
         return hashes;
     }
@@ -123,6 +129,7 @@ final class NodeThreads implements NodeExecutors {
             background,
             compaction,
             replays,
+            indexing,
             workers,
             browsing,
             snapshots,

@@ -82,6 +82,7 @@ public final class StandbyStatus {
         return status.setClusterId(clusterId.getAsLong())
                 .setAuthRevision(users.revision())
                 .setAuthEnabled(users.isEnabled())
+                .setTakesIndexes(stores.level().isAtLeast(Level.TENANTS))
                 .setImportBytesMax(stores.level().isAtLeast(Level.STANDBY) ? importBytesMax : 0)
                 .build();
     }

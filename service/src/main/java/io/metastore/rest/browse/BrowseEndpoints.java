@@ -172,6 +172,12 @@ public final class BrowseEndpoints {
                         json.writeNumberField("tooLarge", found.omissions().tooLarge());
                         json.writeNumberField("unknownFields", found.omissions().unknownFields());
                     }
+                    if (!found.index().isEmpty()) {
+                        json.writeStringField("index", found.index());
+                    }
+                    if (!found.scanReason().isEmpty()) {
+                        json.writeStringField("scanReason", found.scanReason());
+                    }
                     if (found.restricted()) {
                         json.writeBooleanField("restricted", true);
                     }

@@ -69,6 +69,7 @@ public final class EtcdProblems {
             case MEMBER_NOT_FOUND -> ProblemCode.MEMBER_NOT_FOUND;
             case USER_NOT_FOUND -> ProblemCode.USER_NOT_FOUND;
             case ROLE_NOT_FOUND -> ProblemCode.ROLE_NOT_FOUND;
+            case INDEX_NOT_FOUND -> ProblemCode.INDEX_NOT_FOUND;
             case FUTURE_REVISION -> ProblemCode.FUTURE_REVISION;
             case COMPACTED -> ProblemCode.COMPACTED;
             case NO_SPACE -> ProblemCode.NO_SPACE;

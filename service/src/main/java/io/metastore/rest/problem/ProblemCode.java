@@ -32,6 +32,7 @@ public enum ProblemCode {
     MEMBER_NOT_FOUND(404, "There is no such member", "See /api/v1/members for their ids."),
     USER_NOT_FOUND(404, "There is no such user", "See /api/v1/users for their names."),
     ROLE_NOT_FOUND(404, "There is no such role", "See /api/v1/roles for their names."),
+    INDEX_NOT_FOUND(404, "There is no such index", "See /api/v1/indexes for their names."),
     TENANT_NOT_FOUND(404, "There is no such tenant", "See /api/v1/tenants for their names."),
     METHOD_NOT_ALLOWED(
             405, "The path does not have this method", "The header Allow names those it has."),

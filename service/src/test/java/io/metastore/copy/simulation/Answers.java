@@ -9,6 +9,8 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ImportRequest;
+import io.metastore.api.admin.ListIndexesRequest;
+import io.metastore.api.admin.ListIndexesResponse;
 import io.metastore.api.admin.StandbyStatusRequest;
 import io.metastore.api.etcdserverpb.AuthStatusRequest;
 import io.metastore.api.etcdserverpb.AuthStatusResponse;
@@ -166,6 +168,13 @@ final class Answers {
                     .build();
         } else if (cluster.etcd) {
             throw Status.UNIMPLEMENTED.withDescription("unknown service").asRuntimeException();
+        } else if (request instanceof ListIndexesRequest) {
+            var listed = ListIndexesResponse.newBuilder();
+            member.stores
+                    .indexes()
+                    .declared()
+                    .forEach(one -> listed.addIndexesBuilder().setIndex(one));
+            return listed.build();
         } else if (request instanceof ChangeModeRequest change) {
             var epoch =
                     ModeChange.newBuilder()

@@ -23,6 +23,8 @@ import io.metastore.node.admission.SpaceGuards;
 import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.LeaderDiskStatus;
+import io.metastore.node.index.IndexMemory;
+import io.metastore.node.index.Indexes;
 import io.metastore.node.kv.KvLimits;
 import io.metastore.node.kv.KvReader;
 import io.metastore.node.kv.KvService;
@@ -49,6 +51,7 @@ final class BrowseFixture {
 
     final ReplicaFixture member = new ReplicaFixture(1);
     final BrowseService service;
+    final Indexes indexes;
 
     /**
      * @param browsing runs the reads
@@ -60,12 +63,20 @@ final class BrowseFixture {
         var guard = new CorruptionGuard(cause -> {});
         var reads = member.reads(TIMEOUT_MILLIS);
         var limits = new KvLimits(REQUEST_BYTES_MAX, TXN_OPS_MAX);
+        indexes =
+                new Indexes(
+                        member.store,
+                        member.stores.state().indexes(),
+                        new IndexMemory(() -> 0),
+                        guard,
+                        member.environment.environment());
         service =
                 new BrowseService(
                         new StateReader(
                                 member.store, reads, new ResponseBuilder(memory, browsing), guard),
                         member.store.history(),
                         new Restorer(kv(memory, guard, reads, limits)),
+                        indexes,
                         member.timer::nanoTime);
     }
 

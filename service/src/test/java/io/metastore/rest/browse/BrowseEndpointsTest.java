@@ -3,7 +3,9 @@ package io.metastore.rest.browse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.ByteString;
 import io.metastore.Eventually;
+import io.metastore.query.Query;
 import io.metastore.rest.RestFixture;
 import java.net.http.HttpResponse;
 import java.time.Instant;
@@ -28,6 +30,35 @@ final class BrowseEndpointsTest {
         assertThat(next.at("/items/0/valueBytes").asInt()).isEqualTo(1);
         assertThat(next.at("/items/0").has("value")).isFalse();
         assertThat(REST.get("/api/v1/history/never").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void a_search_names_its_index() throws Exception {
+        REST.put("/kv/i/a", "{\"n\":1}");
+        REST.put("/kv/i/b", "{\"n\":2}");
+        String index = "{\"name\":\"by-n\",\"prefix\":\"i/\",\"field\":\"n\"}";
+        assertThat(REST.json("POST", "/api/v1/indexes", index).statusCode()).isEqualTo(201);
+        assertThat(REST.json("POST", "/api/v1/indexes", index.replace("i/", "")).statusCode())
+                .isEqualTo(409);
+        assertThat(REST.json("POST", "/api/v1/indexes", "{\"name\":\"x\",\"field\":\"\"}").body())
+                .contains("INVALID_ARGUMENT", "field must be one path");
+        Eventually.until(
+                "the index",
+                () ->
+                        !REST.node()
+                                .tenant()
+                                .indexes()
+                                .lookup(ByteString.copyFromUtf8("i/"), Query.parse("", "n=2", ""))
+                                .name()
+                                .isEmpty());
+
+        assertThat(data(REST.get("/api/v1/indexes")).at("/items/0/keys").asInt()).isEqualTo(2);
+        JsonNode found = data(REST.get("/api/v1/find?prefix=i/&where=n=2"));
+        assertThat(found.findValuesAsText("key")).containsExactly("i/b");
+        assertThat(found.get("index").asText()).isEqualTo("by-n");
+
+        assertThat(data(REST.send("DELETE", "/api/v1/indexes/by-n", ""))).hasToString(index);
+        assertThat(REST.send("DELETE", "/api/v1/indexes/by-n", "").statusCode()).isEqualTo(404);
     }
 
     @Test

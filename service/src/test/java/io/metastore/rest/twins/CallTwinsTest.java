@@ -52,6 +52,7 @@ final class CallTwinsTest {
             new LeaseTwins(twins).compare();
             new ClusterTwins(twins).compare();
             new TenantTwins(twins).compare();
+            new IndexTwins(twins).compare();
             new AccessTwins(twins).compare();
             called = twins.called();
         }

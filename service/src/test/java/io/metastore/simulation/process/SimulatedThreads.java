@@ -73,6 +73,11 @@ public final class SimulatedThreads implements NodeExecutors {
     }
 
     @Override
+    public Executor indexing() {
+        return replays;
+    }
+
+    @Override
     public Executor hashes() {
         return hashes;
     }

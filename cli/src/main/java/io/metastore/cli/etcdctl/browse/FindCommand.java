@@ -24,10 +24,12 @@ import io.metastore.query.ByteSearch;
 import io.metastore.query.Omissions;
 import io.metastore.query.Query;
 import io.metastore.query.QueryException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +45,9 @@ public final class FindCommand {
             -l takes the label selectors of kubectl. --where works on values in JSON and on the
             objects of Kubernetes. Its conditions are FIELD=VALUE, FIELD!=VALUE, FIELD>NUMBER
             (also >=, < and <=), FIELD (it exists) and !FIELD (it does not). All must hold.
-            A field is a path such as spec.containers[0].image. Without an index, any element of
-            a list counts. Put quotes around a name with a dot, or a value with a comma.\
+            A field is a path such as spec.containers[0].image. Without a number, any element of
+            a list counts. Put quotes around a name with a dot, or a value with a comma.
+            A condition with = is fast if its field has an index; see metastore index --help.\
             """;
 
     private final Invocation call;
@@ -192,7 +195,17 @@ public final class FindCommand {
         }
         release = first.getKubernetesRelease();
         SearchResponse page = first;
+        Set<String> told = new HashSet<>();
         while (true) {
+            String way = page.getIndex().isEmpty() ? page.getScanReason() : page.getIndex();
+            if (!way.isEmpty() && told.add(way)) {
+                call.terminal()
+                        .note(
+                                (page.getIndex().isEmpty()
+                                                ? "reading all keys, because "
+                                                : "using the index ")
+                                        + way);
+            }
             page.getHitsList().forEach(hit -> hits.add(hit.getKv(), hit.getFields()));
             omissions =
                     omissions.plus(

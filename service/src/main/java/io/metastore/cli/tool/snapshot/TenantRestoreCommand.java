@@ -80,7 +80,7 @@ public final class TenantRestoreCommand {
                         """
                         The source is a snapshot of MetaStore or etcd, or a continuous backup. Of the backup of a whole cluster, \
                         it takes the tenant with the same name. The tenant must exist, and keeps its host names, authorities and limits; \
-                        keys, leases and users become those of the backup.
+                        keys, leases, users and indexes become those of the backup.
 
                         The tenant serves its old data until the last step. Then its clients connect again and find a much higher revision, \
                         so that watchers start over. Until then, the cluster needs room for both. It asks first, unless the tenant is empty.""")

@@ -1,0 +1,213 @@
+package io.metastore.cli.etcdctl.browse;
+
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.AddIndexRequest;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.AdminGrpc.AdminBlockingStub;
+import io.metastore.api.admin.Index;
+import io.metastore.api.admin.IndexResponse;
+import io.metastore.api.admin.IndexStatus;
+import io.metastore.api.admin.ListIndexesRequest;
+import io.metastore.api.admin.ListIndexesResponse;
+import io.metastore.api.admin.RemoveIndexRequest;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.CommandFailure;
+import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.flags.Numbers;
+import io.metastore.cli.output.Answer;
+import io.metastore.cli.output.GoJson;
+import io.metastore.cli.output.GoQuote;
+import io.metastore.cli.output.Lines;
+import io.metastore.cli.tool.TextTable;
+import io.metastore.text.ByteSize;
+import io.metastore.text.ControlCharacters;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Adds, lists and removes the indexes that {@code find} uses. */
+public final class IndexCommands {
+
+    private static final String ABOUT =
+            """
+            An index lets find answer FIELD=VALUE without reading all keys. find uses it by itself if the prefix of the search \
+            begins with that of the index. Each member builds it in its memory; until then, find reads all keys and says so. \
+            With authentication, adding and removing need the role root.""";
+
+    private IndexCommands() {}
+
+    public static Command command() {
+        return Command.group(
+                        "index",
+                        "Manages indexes, which make find fast.",
+                        Command.of(
+                                        "add",
+                                        "<name>",
+                                        "Adds an index of one field.",
+                                        IndexCommands::add)
+                                .with(
+                                        Flag.text(
+                                                "prefix", "", "Only index keys with this prefix."),
+                                        Flag.text(
+                                                "field",
+                                                "",
+                                                "The path of the field, as in find --where."))
+                                .examples(
+                                        "index add by-node --prefix /registry/pods/ --field spec.nodeName",
+                                        "# For find -l app=web:",
+                                        "index add by-app --prefix /registry/pods/ --field metadata.labels.app"),
+                        Command.of(
+                                        "list",
+                                        "",
+                                        "Lists the indexes, with their state at the member that responds.",
+                                        IndexCommands::list)
+                                .examples("index list", "index list -w json"),
+                        Command.of(
+                                        "remove",
+                                        "<name>",
+                                        "Removes an index. No key changes.",
+                                        IndexCommands::remove)
+                                .examples("index remove by-node"))
+                .explained(ABOUT);
+    }
+
+    private static int add(Invocation call) {
+        Arguments flags = call.arguments();
+        Index.Builder index =
+                Index.newBuilder()
+                        .setName(flags.words(count -> count == 1, "index add needs a name").get(0))
+                        .setPrefix(Numbers.bytes(flags.text("prefix")))
+                        .setField(flags.text("field"));
+        if (index.getField().isEmpty()) {
+            throw new CommandFailure(
+                    ExitCodes.ERROR, "index add needs --field, such as --field spec.nodeName");
+        }
+        IndexResponse added =
+                send(
+                        call,
+                        admin ->
+                                admin.addIndex(
+                                        AddIndexRequest.newBuilder().setIndex(index).build()));
+        call.print(
+                new Changed(
+                        added, "Added the index %s. metastore index list shows when it is ready."));
+        return ExitCodes.OK;
+    }
+
+    private static int remove(Invocation call) {
+        String name =
+                call.arguments().words(count -> count == 1, "index remove needs a name").get(0);
+        IndexResponse removed =
+                send(
+                        call,
+                        admin ->
+                                admin.removeIndex(
+                                        RemoveIndexRequest.newBuilder().setName(name).build()));
+        call.print(new Changed(removed, "Removed the index %s."));
+        return ExitCodes.OK;
+    }
+
+    private static int list(Invocation call) {
+        var unused = call.arguments().words(count -> count == 0, "index list takes no arguments");
+        call.print(
+                new Listed(
+                        send(
+                                call,
+                                admin ->
+                                        admin.listIndexes(
+                                                ListIndexesRequest.getDefaultInstance()))));
+        return ExitCodes.OK;
+    }
+
+    private static <T> T send(Invocation call, Function<AdminBlockingStub, T> request) {
+        try {
+            return request.apply(call.client().stub(AdminGrpc::newBlockingStub));
+        } catch (StatusRuntimeException e) {
+            String reason = String.valueOf(e.getStatus().getDescription());
+            throw switch (e.getStatus().getCode()) {
+                case UNIMPLEMENTED ->
+                        new CommandFailure(
+                                ExitCodes.ERROR,
+                                "this member is etcd or an earlier MetaStore, which has no indexes");
+                case INVALID_ARGUMENT, NOT_FOUND, ALREADY_EXISTS, FAILED_PRECONDITION ->
+                        reason.startsWith("etcdserver: ")
+                                ? e
+                                : new CommandFailure(
+                                        ExitCodes.ERROR,
+                                        reason.replaceFirst("^metastore: ", "")
+                                                .replaceFirst("^field ", "--field "));
+                default -> e;
+            };
+        }
+    }
+
+    /** The names are those of the HTTP interface. */
+    private static Map<String, Object> jsonOf(Index index) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", index.getName());
+        fields.put("prefix", index.getPrefix());
+        fields.put("field", index.getField());
+        return fields;
+    }
+
+    private record Changed(IndexResponse message, String line) implements Answer {
+        @Override
+        public void simple(Lines lines) {
+            lines.line(line.formatted(message.getIndex().getName()));
+        }
+
+        @Override
+        public String json(boolean hex) {
+            return GoJson.readableLine(jsonOf(message.getIndex()));
+        }
+    }
+
+    private record Listed(ListIndexesResponse message) implements Answer {
+        @Override
+        public void simple(Lines lines) {
+            if (message.getIndexesCount() == 0) {
+                lines.line("There are no indexes.");
+            } else {
+                TextTable.of(table(), false).lines().forEach(lines::line);
+            }
+        }
+
+        @Override
+        public List<List<String>> table() {
+            List<List<String>> rows = new ArrayList<>();
+            rows.add(List.of("name", "prefix", "field", "state", "keys", "memory"));
+            for (IndexStatus status : message.getIndexesList()) {
+                Index index = status.getIndex();
+                rows.add(
+                        List.of(
+                                index.getName(),
+                                GoQuote.of(index.getPrefix()),
+                                ControlCharacters.escaped(index.getField()),
+                                status.getState().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                                Long.toString(status.getKeys()),
+                                ByteSize.text(status.getMemoryBytes())));
+            }
+            return rows;
+        }
+
+        @Override
+        public String json(boolean hex) {
+            List<Map<String, Object>> items = new ArrayList<>();
+            for (IndexStatus status : message.getIndexesList()) {
+                Map<String, Object> fields = jsonOf(status.getIndex());
+                fields.put("state", status.getState().name());
+                fields.put("keys", status.getKeys());
+                fields.put("memoryBytes", status.getMemoryBytes());
+                fields.put("revision", status.getRevision());
+                items.add(fields);
+            }
+            return GoJson.readableLine(Map.of("items", items));
+        }
+    }
+}
