@@ -83,12 +83,17 @@ public record RestorePoint(
             return "; there is no good point before it";
         }
         long until = good.getLastMark().getTimeMillis();
+        long marked = good.getLastMark().getRevision();
         return "; the last good point is revision %d of timeline %d%s"
                 .formatted(
                         good.getPosition().getRevision(),
                         good.getTimeline(),
                         secondBefore(until).toEpochMilli() < good.getFirstMark().getTimeMillis()
                                 ? ""
-                                : ", or by time " + show(secondBefore(until)));
+                                : ", or by time "
+                                        + show(secondBefore(until))
+                                        + (marked < good.getPosition().getRevision()
+                                                ? ", which has at most revision " + marked
+                                                : ""));
     }
 }

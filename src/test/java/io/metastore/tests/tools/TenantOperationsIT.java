@@ -114,6 +114,8 @@ final class TenantOperationsIT {
             awaitLog(agent, "warning: .* this backup has none of them: late, omitted");
             agent.awaitNow();
         }
+        assertThat(run("backup verify", backup).err()).contains("not checked", "--tenant: early");
+        assertThat(run("backup list --tenant=erly", backup).err()).contains("has no tenant erly");
         assertThat(succeed("backup restore", backup, "--data-dir=" + scratch.resolve("new")).err())
                 .contains(
                         "warning: this restores only the tenant default",

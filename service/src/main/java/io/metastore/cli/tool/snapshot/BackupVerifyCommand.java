@@ -146,6 +146,14 @@ public final class BackupVerifyCommand {
                             "warning: the agent runs with --no-all-tenants, and leaves out "
                                     + TenantNames.some(omitted));
         }
+        Set<String> removed =
+                Maps.filterValues(tenants, TenantLocations.State.REMOVED::equals).keySet();
+        if (!removed.isEmpty()) {
+            context.console()
+                    .error(
+                            "not checked, because they have been removed or have moved; give --tenant: "
+                                    + TenantNames.some(removed));
+        }
         List<String> kept =
                 List.copyOf(
                         Maps.filterValues(tenants, TenantLocations.State.KEPT::equals).keySet());

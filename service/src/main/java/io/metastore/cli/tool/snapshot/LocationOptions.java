@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -117,9 +118,15 @@ public final class LocationOptions {
             return location;
         }
         try (Shelf shelf = shelf(location)) {
-            return TenantLocations.in(shelf).isEmpty()
-                    ? location
-                    : TenantLocations.of(location, tenant);
+            Set<String> known = TenantLocations.in(shelf).keySet();
+            if (!known.isEmpty()
+                    && !known.contains(tenant)
+                    && !TenantLocations.has(shelf, tenant)) {
+                throw new ToolFailure(
+                        "%s has no tenant %s, but default, %s"
+                                .formatted(location, tenant, TenantNames.some(known)));
+            }
+            return known.isEmpty() ? location : TenantLocations.of(location, tenant);
         }
     }
 

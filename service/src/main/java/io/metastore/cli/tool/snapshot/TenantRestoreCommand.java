@@ -223,7 +223,7 @@ public final class TenantRestoreCommand {
                                                         .setName(name)
                                                         .build()))
                         .getTenant();
-        try (var unused = new ExitHook(() -> discard(copy))) {
+        try (var unused = new ExitHook(() -> interrupted(copy))) {
             try (Site target = Members.site(TenantCommands.options(call).inTenant(copy.getName()));
                     Progress shown = call.context().progress("")) {
                 FirstCopy.load(
@@ -284,6 +284,16 @@ public final class TenantRestoreCommand {
                     failure);
         }
         return now;
+    }
+
+    private void interrupted(TenantInfo copy) {
+        try {
+            var unused = afterFailure(copy, new ExplainedFailure("interrupted"));
+            call.console()
+                    .error("interrupted, but the tenant %s has been restored".formatted(name));
+        } catch (ToolFailure e) {
+            call.console().error(String.valueOf(e.getMessage()));
+        }
     }
 
     private void discard(TenantInfo copy) {
