@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -39,11 +40,20 @@ func putAll(ctx context.Context, c *clientv3.Client, from, to int, each func(num
 // updateStoresInTurns takes each endpoint for a store of its own, fills it with -objects, and spreads -rate over all.
 func updateStoresInTurns(ctx context.Context, clients []*clientv3.Client) {
 	stores := make([]*store, len(clients))
+	var filling sync.WaitGroup
+	slots := make(chan bool, 20)
 	for i, c := range clients {
 		stores[i] = newStore([]*clientv3.Client{c}, *rate/len(clients))
-		must(0, putAll(ctx, c, 0, *objects, func(number int, revision int64) { stores[i].revisions[number].Store(revision) }))
-		stores[i].watch(ctx)
+		stores[i].phase = i * stores[i].between / len(clients)
+		// A few at a time: a tenant's rate makes one slow, and all would exceed the timeouts.
+		filling.Go(func() {
+			slots <- true
+			must(0, putAll(ctx, c, 0, *objects, func(number int, revision int64) { stores[i].revisions[number].Store(revision) }))
+			stores[i].watch(ctx)
+			<-slots
+		})
 	}
+	filling.Wait()
 	takeTurns(ctx, func(ctx context.Context, number int) error {
 		return stores[number%len(stores)].write(ctx, number/len(stores))
 	})

@@ -13,6 +13,9 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
+// A turn ends only after its compactions, because the store may be suspended then.
+var compactions sync.WaitGroup
+
 // takeTurns sends -rate writes per second for -duration, each time a line arrives on standard input, and then prints
 // all their latencies. No write waits for another, so a stall counts for every write that it delays.
 func takeTurns(ctx context.Context, write func(ctx context.Context, number int) error) {
@@ -38,6 +41,7 @@ func takeTurns(ctx context.Context, write func(ctx context.Context, number int) 
 			})
 		}
 		done.Wait()
+		compactions.Wait()
 		show(taken, "%v", taken.Millis)
 	}
 }
@@ -49,6 +53,8 @@ type store struct {
 	old, written        atomic.Int64
 	// The writes from one compaction to the next.
 	between int
+	// Keeps separate stores from compacting all at once.
+	phase int
 }
 
 func newStore(clients []*clientv3.Client, rate int) *store {
@@ -76,8 +82,9 @@ func (s *store) write(ctx context.Context, number int) error {
 	}
 	s.revisions[n].Store(response.Header.Revision)
 	s.written.Add(1)
-	if (number+1)%s.between == 0 {
-		go compactAt(c, s.old.Swap(response.Header.Revision))
+	if (number+1+s.phase)%s.between == 0 {
+		old := s.old.Swap(response.Header.Revision)
+		compactions.Go(func() { compactAt(c, old) })
 	}
 	return nil
 }

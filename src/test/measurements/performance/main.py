@@ -4,7 +4,7 @@ Without --size: the speed of three members. Each round starts a cluster of each 
 A round takes three quarters of an hour and 8 GiB of memory. The load is that of a Kubernetes API server.
 With --ordinary: few writes from the start on, also through a real API server. A round takes half an hour.
 With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
-With --tenants: many tenants on one member, beside as many etcd processes, and beside each other. It takes a quarter of an hour.
+With --tenants: many tenants on one member, beside as many etcd processes, and beside each other. It takes 20 minutes.
 With --pools: a move of a tenant, and two clusters beside one. It needs HAProxy.
 With --indexes: one member of MetaStore with an index of that many pods.
 The exit code is 1 if a request has failed. A missed goal does not change it.
