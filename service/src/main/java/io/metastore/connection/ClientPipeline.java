@@ -3,11 +3,13 @@ package io.metastore.connection;
 import io.metastore.message.VertxInternals;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.handler.codec.haproxy.HAProxyMessageDecoder;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.ssl.SslHandler;
@@ -227,6 +229,12 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
                                         VertxInternals.setRemoteAddress(channel, address);
                                     }
                                 }));
+    }
+
+    /** Both handlers leave after the header. */
+    static void decodeProxyHeader(ChannelHandlerContext after, ChannelHandler receiver) {
+        after.pipeline().addAfter(after.name(), null, receiver);
+        after.pipeline().addAfter(after.name(), null, new HAProxyMessageDecoder());
     }
 
     @Override

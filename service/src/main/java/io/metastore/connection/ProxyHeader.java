@@ -28,8 +28,7 @@ final class ProxyHeader extends ByteToMessageDecoder {
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         ProtocolDetectionState header = HAProxyMessageDecoder.detectProtocol(in).state();
         if (header == ProtocolDetectionState.DETECTED) {
-            context.pipeline().addAfter(context.name(), null, new Receiver());
-            context.pipeline().addAfter(context.name(), null, new HAProxyMessageDecoder());
+            ClientPipeline.decodeProxyHeader(context, new Receiver());
         }
         if (header != ProtocolDetectionState.NEEDS_MORE_DATA) {
             context.pipeline().remove(this);

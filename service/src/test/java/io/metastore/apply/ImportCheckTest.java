@@ -8,11 +8,13 @@ import io.metastore.api.admin.IndexList;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.api.tenant.RepeatableWrite;
 import io.metastore.feed.Changes;
 import io.metastore.feed.HistoryRow;
 import io.metastore.feed.ImportStep;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ImportCheckTest {
@@ -31,6 +33,10 @@ final class ImportCheckTest {
     }
 
     private static void check(Changes.Builder... steps) {
+        check(Stream.of(steps).map(step -> ImportStep.newBuilder().setChanges(step).build()));
+    }
+
+    private static void check(Stream<ImportStep> steps) {
         var member = new ApplyFixture();
         try (var batch = member.engine.begin()) {
             var check =
@@ -38,9 +44,7 @@ final class ImportCheckTest {
                             member.store.write(batch),
                             StandbyState.newBuilder().setMode(StandbyState.Mode.STANDBY).build(),
                             false);
-            for (Changes.Builder step : steps) {
-                check.step(ImportStep.newBuilder().setChanges(step).build());
-            }
+            steps.forEach(check::step);
             check.end();
         }
     }
@@ -54,6 +58,14 @@ final class ImportCheckTest {
     @Test
     void indexes_need_their_level() {
         assertThatThrownBy(() -> check(empty(1).setIndexes(IndexList.getDefaultInstance())))
+                .hasMessageContaining("newer than the level");
+    }
+
+    @Test
+    void repeatable_writes_need_their_level() {
+        var step = ImportStep.newBuilder().setRepeatable(RepeatableWrite.getDefaultInstance());
+
+        assertThatThrownBy(() -> check(Stream.of(step.build())))
                 .hasMessageContaining("newer than the level");
     }
 

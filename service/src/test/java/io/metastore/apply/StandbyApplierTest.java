@@ -181,6 +181,6 @@ final class StandbyApplierTest {
                                         BaseEnd.getDescriptor())
                                 .map(message -> message.getFields().size()))
                 .as("below the level of a new field, ImportCheck must reject it")
-                .containsExactly(4, 9, 2, 1, 2, 1, 2, 6);
+                .containsExactly(5, 10, 2, 1, 2, 1, 2, 6);
     }
 }

@@ -8,17 +8,28 @@ import java.util.Map;
 final class SettingSamples {
     private static final Map<String, String> TEXTS =
             Map.of(
-                    "port", "1",
-                    "cipher-suites", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
-                    "grpc-addr", ":1",
-                    "feature-gates", "LeaseCheckpoint=true",
-                    "auto-compaction-retention", "5",
-                    "log-outputs", "metastore.log",
+                    "port",
+                    "1",
+                    "proxy-protocol-from",
+                    "10.0.0.0/24",
+                    "cipher-suites",
+                    "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+                    "grpc-addr",
+                    ":1",
+                    "feature-gates",
+                    "LeaseCheckpoint=true",
+                    "auto-compaction-retention",
+                    "5",
+                    "log-outputs",
+                    "metastore.log",
                     // Any file that exists will do.
-                    "auth-token", "jwt,priv-key=pom.xml,sign-method=HS256",
+                    "auth-token",
+                    "jwt,priv-key=pom.xml,sign-method=HS256",
                     // The first member of a list; how many there are is for the id to say.
-                    "cluster", "http://127.0.0.1:1",
-                    "listen-client-http-urls", "http://127.0.0.1:1");
+                    "cluster",
+                    "http://127.0.0.1:1",
+                    "listen-client-http-urls",
+                    "http://127.0.0.1:1");
 
     private SettingSamples() {}
 
