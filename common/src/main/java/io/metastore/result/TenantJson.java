@@ -123,6 +123,8 @@ public record TenantJson(
     }
 
     /**
+     * All tenants.
+     *
      * @param missing the members whose load is missing
      */
     public record TenantList(List<TenantJson> items, List<String> missing) {

@@ -25,6 +25,8 @@ public record EntryResult(
         Tenants tenants) {
 
     /**
+     * What an entry has done to the other tenants.
+     *
      * @param parts in the order of the entry. They have no outcomes, and a tenant may have several
      * @param registerChanged whether a tenant was added, changed or removed
      */

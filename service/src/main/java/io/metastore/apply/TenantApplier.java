@@ -72,7 +72,7 @@ final class TenantApplier {
         } catch (Rejected rejected) {
             return TenantOutcome.newBuilder()
                     .setRejection(rejected.kind())
-                    .setReason(rejected.getMessage())
+                    .setReason(String.valueOf(rejected.getMessage()))
                     .build();
         }
     }

@@ -94,6 +94,8 @@ public final class EachTenant implements Health, AutoCloseable {
     }
 
     /**
+     * Starts a job for each tenant.
+     *
      * @param brief whether the jobs need no certificates
      */
     public void start(boolean brief, Function<TenantInfo, Job> creation) {

@@ -47,6 +47,8 @@ public final class HttpRoutes {
     }
 
     /**
+     * Adds the routes.
+     *
      * @param gateways gives a request the gateway of its tenant, from that of "default"
      */
     public void mount(

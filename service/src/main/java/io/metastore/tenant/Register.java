@@ -81,6 +81,8 @@ public final class Register {
     }
 
     /**
+     * The register after one change.
+     *
      * @param tenant null to remove the one with this number
      */
     public Register with(int number, @Nullable TenantRecord tenant) {

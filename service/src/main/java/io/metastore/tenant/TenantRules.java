@@ -89,6 +89,8 @@ public final class TenantRules {
     }
 
     /**
+     * The record after a change of its settings.
+     *
      * @param signsIn whether the tenant's authentication is on
      */
     public static TenantRecord changed(

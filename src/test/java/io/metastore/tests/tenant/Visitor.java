@@ -22,6 +22,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.HashMap;
@@ -172,7 +173,8 @@ final class Visitor implements AutoCloseable {
     }
 
     private Socket socket() throws IOException {
-        Socket socket = tls == null ? new Socket("127.0.0.1", port) : tls.socket(port);
+        Socket socket =
+                tls == null ? new Socket(InetAddress.getLoopbackAddress(), port) : tls.socket(port);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout((int) Await.patience(ANSWER_MAX).toMillis());
         if (socket instanceof SSLSocket secure && host.endsWith(Tenants.DOMAIN)) {

@@ -214,7 +214,7 @@ final class TenantOperationsIT {
         IntStream.range(0, 8).forEach(i -> own.kv().put(put("large" + i, "x".repeat(500_000))));
         long good = own.kv().put(put("k", "{\"of\":\"own\"}")).getHeader().getRevision();
         try (var agent = new Agent(scratch, Map.of(), cluster, backup, "--tenant=own")) {
-            agent.await("restorable_revision", good);
+            agent.await("restorable_revision", (double) good);
         }
         own.kv().compact(compact(own.kv().deleteRange(delete("k")).getHeader().getRevision()));
         succeed("undo k --tenant=own --yes", "--backup=" + backup, "--rev=" + good);

@@ -18,6 +18,8 @@ public final class ProxyAddresses {
     private ProxyAddresses() {}
 
     /**
+     * Whether an address is among them.
+     *
      * @throws SettingException if one is no address or network
      */
     public static Predicate<InetAddress> of(SettingValues values) {

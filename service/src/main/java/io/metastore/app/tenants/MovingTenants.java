@@ -10,6 +10,7 @@ import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -99,7 +100,11 @@ final class MovingTenants {
     void release(Tenant tenant) {
         Set<Runnable> waiting = held.remove(tenant);
         if (waiting != null) {
-            waiting.stream().filter(waiting::remove).forEach(Runnable::run);
+            for (Runnable wake : List.copyOf(waiting)) {
+                if (waiting.remove(wake)) {
+                    wake.run();
+                }
+            }
         }
     }
 }

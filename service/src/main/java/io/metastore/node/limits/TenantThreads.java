@@ -25,7 +25,7 @@ public final class TenantThreads implements NodeExecutors {
     private static final int BURST_SECONDS = 5;
 
     private static final long BUSY_MILLIS = 100;
-    private static final double NANOS_PER_PERCENT = 1e7;
+    private static final long NANOS_PER_PERCENT = 10_000_000;
 
     private final NodeExecutors node;
     private final TaskScheduler timer;

@@ -30,11 +30,11 @@ final class TokenBucket {
         return Math.max(0, paidNanos - nanoTime.getAsLong());
     }
 
-    synchronized void take(double tokens, double perSecond) {
+    synchronized void take(long tokens, long perSecond) {
         long earliest = nanoTime.getAsLong() - burstNanos;
         paidNanos =
                 (paidNanos - earliest < 0 ? earliest : paidNanos)
-                        + (long) (tokens / perSecond * NANOS_PER_SECOND);
+                        + (long) ((double) tokens / (double) perSecond * NANOS_PER_SECOND);
     }
 
     /** The debt was counted at a rate that no longer holds. */

@@ -34,6 +34,8 @@ public final class EntryApplier {
     }
 
     /**
+     * Returns this applier.
+     *
      * @param listener learns what an entry has done to other tenants, before its clients do
      */
     public EntryApplier includingTenants(Consumer<EntryResult.Tenants> listener) {

@@ -37,16 +37,22 @@ public record PoolFile(
             Pattern.compile("([A-Za-z0-9.-]*|\\[[0-9A-Fa-f:.]+]):([0-9]{1,5})");
 
     /**
+     * One cluster of the pool.
+     *
      * @param health where each member serves {@code /readyz} without TLS; may be empty
      */
     public record Cluster(String name, int line, List<Endpoint> endpoints, List<Endpoint> health) {}
 
     /**
+     * The balancer.
+     *
      * @param proxyProtocol whether it names the real clients to the members
      */
     public record Proxy(String bind, Path map, Path socket, boolean proxyProtocol) {}
 
     /**
+     * Reads and checks the file.
+     *
      * @throws ToolUsageException with the line that is wrong
      */
     public static PoolFile read(Path path) {

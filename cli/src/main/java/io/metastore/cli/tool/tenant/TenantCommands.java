@@ -65,6 +65,8 @@ public final class TenantCommands {
     private TenantCommands() {}
 
     /**
+     * The group of commands.
+     *
      * @param restore needs libraries that this module lacks
      * @param move likewise
      */
