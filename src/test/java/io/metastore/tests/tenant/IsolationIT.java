@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.Test;
  * present. A new one must refuse it, or be added to a list here.
  */
 @OnCluster(members = 1, storages = Storage.MEMORY, products = Product.METASTORE)
+@Tag("operations")
 final class IsolationIT {
     private static final String ALPHA = "alpha";
 

@@ -39,6 +39,7 @@ final class EverySettingIT {
         // Log rotation is on and needs a file.
         settings.put("log-outputs", "stderr," + directory.resolve("every.log"));
         settings.put("audit-log", directory.resolve("audit.log").toString());
+        settings.put("proxy-protocol-from", "127.0.0.1");
         settings.put("wal-dir", directory.resolve("log").toString());
         settings.put("listen-client-urls", urls.get(0));
         settings.put("advertise-client-urls", urls.get(0));
