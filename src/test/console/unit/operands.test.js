@@ -32,8 +32,8 @@ test('no page puts a key or a name where a flag may be', async () => {
     const text = await readFile(join(PAGES, file), 'utf8');
     for (const [command] of text.matchAll(/(bothTools\(|(metastore|etcdctl): \[).*/g)) {
       const [start] = command.split(/operands\(|rangeArguments\(|'--',|curl:|output:/);
-      // These two commands have a flag --prefix that takes a value.
-      const words = start.replace(/('find'|'undo'), '--prefix', [^,]+/, '').replace(/'[^']*'/g, '');
+      // These commands have a flag --prefix that takes a value.
+      const words = start.replace(/('find'|'undo'), '--prefix', [^,]+|'index', 'add', `--prefix=[^`]+`/, '').replace(/'[^']*'/g, '');
       if (CHOSEN.test(words)) unguarded.push(`${file}: ${command}`);
     }
   }

@@ -6,6 +6,7 @@ import {AsCommand} from '../../parts/command.js';
 import {Badge, Button, Field, Table} from '../../parts/controls.js';
 import {Confirm} from '../../parts/dialog.js';
 import {KeyName, Name} from '../../parts/key-name.js';
+import {operands} from '../../parts/operands.js';
 import {useRefresh} from '../../parts/refresh.js';
 import {State, useResource} from '../../parts/state.js';
 
@@ -51,7 +52,7 @@ export function Indexes({mayChange}) {
     ${removing && html`<${Confirm} title=${t('indexes.removeTitle', {name: removing})} action=${t('indexes.remove')}
         onConfirm=${() => del(`${PATH}/${removing}`)} onClose=${close}>
       <p>${t('indexes.removeHint')}</p>
-      <${AsCommand} commands=${{metastore: ['index', 'remove', removing], curl: {method: 'DELETE', path: `${PATH}/${removing}`}}} />
+      <${AsCommand} commands=${{metastore: ['index', 'remove', ...operands(removing)], curl: {method: 'DELETE', path: `${PATH}/${removing}`}}} />
     <//>`}
   </section>`;
 }
@@ -70,7 +71,7 @@ function Add({onClose}) {
     <${Field} label=${t('indexes.field')} value=${field} onInput=${setField} placeholder="spec.nodeName" class="mono"
       autocapitalize="off" />
     <${AsCommand} commands=${{
-      metastore: ['index', 'add', name, `--prefix=${prefix}`, `--field=${field}`],
+      metastore: ['index', 'add', `--prefix=${prefix}`, `--field=${field}`, ...operands(name)],
       curl: {method: 'POST', path: PATH, body},
     }} />
   <//>`;
