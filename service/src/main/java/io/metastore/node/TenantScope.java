@@ -36,6 +36,7 @@ final class TenantScope {
     final Semaphore backups;
 
     private final Node node;
+    private final TenantThreads threads;
     private final NodeEnvironment environment;
     private volatile TenantRecord record;
     private @Nullable TenantPacing pacing;
@@ -46,9 +47,10 @@ final class TenantScope {
         this.backups = backups;
         NodeEnvironment shared = node.environment;
         counts = new TenantCounts(shared.nanoTime().getAsLong());
+        threads = new TenantThreads(shared, () -> limits().getScanPercent(), counts);
         environment =
                 new NodeEnvironment(
-                        new TenantThreads(shared, () -> limits().getScanPercent(), counts),
+                        threads,
                         shared.nanoTime(),
                         shared.wallMillis(),
                         shared.randomLongs(),
@@ -86,7 +88,7 @@ final class TenantScope {
 
     /** Called once. */
     Pacing pacing(Engine engine) {
-        pacing = new TenantPacing(this::limits, engine, counts, environment);
+        pacing = new TenantPacing(this::limits, engine, counts, threads, environment);
         return pacing;
     }
 

@@ -7,12 +7,13 @@ import io.metastore.connection.TenantConnections;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.Tenant;
 import io.vertx.core.Context;
+import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.ext.web.RoutingContext;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ final class MovingTenants {
 
     private static final String HELD = MovingTenants.class.getName();
 
-    private final Map<Tenant, Set<Runnable>> held = new ConcurrentHashMap<>();
+    private final Map<Tenant, Set<CompletableFuture<Void>>> held = new ConcurrentHashMap<>();
 
     static boolean serves(Tenant tenant) {
         TenantPlace place = tenant.record().getPlace();
@@ -63,28 +64,23 @@ final class MovingTenants {
         }
         routing.put(HELD, true).request().pause();
         Context context = routing.vertx().getOrCreateContext();
-        Set<Runnable> waiting =
+        Set<CompletableFuture<Void>> waiting =
                 held.computeIfAbsent(tenant, first -> ConcurrentHashMap.newKeySet());
-        Runnable wake =
-                () ->
-                        context.runOnContext(
-                                now -> {
-                                    if (!routing.response().closed()
-                                            && (stays.getAsBoolean()
-                                                    || !turnAway(routing.request()))) {
-                                        again.run();
-                                    }
-                                });
-        Runnable once =
-                () -> {
-                    if (waiting.remove(wake)) {
-                        wake.run();
+        var wake = new CompletableFuture<Void>();
+        Handler<Void> resume =
+                now -> {
+                    waiting.remove(wake);
+                    if (!routing.response().closed()
+                            && (stays.getAsBoolean() || !turnAway(routing.request()))) {
+                        again.run();
                     }
                 };
+        var unused = wake.thenRun(() -> context.runOnContext(resume));
         waiting.add(wake);
-        routing.vertx().setTimer(HOLD_MILLIS_MAX, timer -> once.run());
+        tenant.counts().delayed();
+        routing.vertx().setTimer(HOLD_MILLIS_MAX, timer -> wake.complete(null));
         if (tenant.record().getPlace() != TenantPlace.ARRIVING || !stays.getAsBoolean()) {
-            once.run();
+            wake.complete(null);
             release(tenant);
         }
         return true;
@@ -98,13 +94,9 @@ final class MovingTenants {
 
     /** The tenant has another place, or has been removed. */
     void release(Tenant tenant) {
-        Set<Runnable> waiting = held.remove(tenant);
+        Set<CompletableFuture<Void>> waiting = held.remove(tenant);
         if (waiting != null) {
-            for (Runnable wake : List.copyOf(waiting)) {
-                if (waiting.remove(wake)) {
-                    wake.run();
-                }
-            }
+            waiting.forEach(wake -> wake.complete(null));
         }
     }
 }

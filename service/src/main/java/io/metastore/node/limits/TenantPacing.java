@@ -10,6 +10,7 @@ import io.metastore.api.admin.LogLevelRequest;
 import io.metastore.api.admin.ReloadSettingsRequest;
 import io.metastore.api.admin.UpgradeStatusRequest;
 import io.metastore.api.etcdserverpb.AlarmRequest;
+import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.api.etcdserverpb.DowngradeRequest;
 import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.HashRequest;
@@ -58,11 +59,14 @@ public final class TenantPacing implements Pacing {
     /** Ranges may cover this many keys for each write that the tenant may make. */
     static final int KEYS_PER_WRITE_RATE = 10;
 
+    /** A compaction reads up to so many bytes of the history for its hash. */
+    private static final long COMPACTION_BYTES_MAX = 8 << 20;
+
     /** So many keys are counted on the event loop. */
     private static final int BRIEF_KEYS_MAX = 256;
 
     /** A control plane lists all it has when it starts, and a large deletion is rare. */
-    private static final int LARGE_BURST_SECONDS = 4;
+    static final int LARGE_BURST_SECONDS = 4;
 
     /**
      * The interfaces do not offer these to a tenant. Should one do so by mistake, its root is still
@@ -110,34 +114,42 @@ public final class TenantPacing implements Pacing {
     /** For what reads all data. Its debt does not hold up other reads. */
     private final TokenBucket wholeReads;
 
+    private final TokenBucket compactions;
     private final TenantCounts counts;
 
-    /**
-     * @param environment that of the tenant
-     */
     public TenantPacing(
             Supplier<TenantLimits> limits,
             Engine engine,
             TenantCounts counts,
+            TenantThreads threads,
             NodeEnvironment environment) {
         this.limits = limits;
         this.engine = engine;
         this.counts = counts;
-        workers = environment.executors().workers();
+        workers = threads.workers();
         timer = environment.timer();
         LongSupplier clock = environment.nanoTime();
         writes = new TokenBucket(1, clock);
         writtenBytes = new TokenBucket(1, clock);
         coveredKeys = new TokenBucket(LARGE_BURST_SECONDS, clock);
         reads = new TokenBucket(1, clock);
-        readBytes = new TokenBucket(LARGE_BURST_SECONDS, clock);
+        readBytes = threads.readBytes();
+        compactions = new TokenBucket(LARGE_BURST_SECONDS, clock);
         keepAlives = new TokenBucket(1, clock);
         wholeReads = new TokenBucket(LARGE_BURST_SECONDS, clock);
     }
 
     /** Other limits hold from now on. */
     public void limitsChanged() {
-        Stream.of(writes, writtenBytes, coveredKeys, reads, readBytes, keepAlives, wholeReads)
+        Stream.of(
+                        writes,
+                        writtenBytes,
+                        coveredKeys,
+                        reads,
+                        readBytes,
+                        keepAlives,
+                        wholeReads,
+                        compactions)
                 .forEach(TokenBucket::forgive);
     }
 
@@ -165,6 +177,15 @@ public final class TenantPacing implements Pacing {
             Caller caller,
             Supplier<CompletionStage<T>> operation) {
         TenantLimits now = limits.get();
+        if (request instanceof CompactionRequest && !caller.hasEntered()) {
+            counts.writes.increment();
+            return paced(
+                    compactions,
+                    Math.min(engine.sizeBytes(), COMPACTION_BYTES_MAX),
+                    now.getReadBytesPerSecond(),
+                    caller,
+                    () -> write(request, now, caller, operation));
+        }
         // Even a list of alarms goes through the log.
         if (kind == RequestKind.WRITE || request instanceof AlarmRequest) {
             counts.writes.increment();
@@ -297,7 +318,7 @@ public final class TenantPacing implements Pacing {
         if (millis == 0) {
             return operation.get();
         }
-        counts.delays.increment();
+        counts.delayed();
         var due = new CompletableFuture<Void>();
         timer.after(millis, () -> due.complete(null));
         return due.thenComposeAsync(now -> operation.get(), caller.executor());

@@ -31,6 +31,7 @@ public final class TenantThreads implements NodeExecutors {
     private final TaskScheduler timer;
     private final LongSupplier percent;
     private final TokenBucket time;
+    private final TokenBucket readBytes;
     private final Executor workers;
     private final Executor browsing;
     private final Executor replays;
@@ -42,9 +43,12 @@ public final class TenantThreads implements NodeExecutors {
         node = environment.executors();
         timer = environment.timer();
         time = new TokenBucket(BURST_SECONDS, environment.nanoTime());
+        readBytes = new TokenBucket(TenantPacing.LARGE_BURST_SECONDS, environment.nanoTime());
+        // Lists that were admitted together would else fill an event loop with their responses.
         workers =
                 new Lane(
                         node.workers(),
+                        readBytes::waitNanos,
                         () -> {
                             counts.refused();
                             throw EtcdError.TENANT_SHARE.exception();
@@ -52,6 +56,7 @@ public final class TenantThreads implements NodeExecutors {
         browsing =
                 new Lane(
                         node.browsing(),
+                        readBytes::waitNanos,
                         () -> {
                             counts.refused();
                             throw new RejectedExecutionException(
@@ -59,20 +64,31 @@ public final class TenantThreads implements NodeExecutors {
                         });
         // A watch stream and the indexes have one read at a time, and defragmentations share their
         // runs.
-        replays = new Lane(node.replays(), () -> {});
-        indexing = new Lane(node.indexing(), () -> {});
-        defragmentation = new Lane(node.defragmentation(), () -> {});
+        replays = new Lane(node.replays());
+        indexing = new Lane(node.indexing());
+        defragmentation = new Lane(node.defragmentation());
+    }
+
+    /** What the tenant's responses are charged to. */
+    TokenBucket readBytes() {
+        return readBytes;
     }
 
     /** Passes tasks to a pool, one after the other. */
     private final class Lane implements Executor {
         private final Executor pool;
+        private final LongSupplier debtNanos;
         private final Runnable whenFull;
 
         /** The first one is running or about to. */
         private final Deque<Runnable> tasks = new ArrayDeque<>(1);
 
-        Lane(Executor pool, Runnable whenFull) {
+        Lane(Executor pool) {
+            this(pool, () -> 0, () -> {});
+        }
+
+        Lane(Executor pool, LongSupplier debtNanos, Runnable whenFull) {
+            this.debtNanos = debtNanos;
             this.pool = pool;
             this.whenFull = whenFull;
         }
@@ -92,7 +108,9 @@ public final class TenantThreads implements NodeExecutors {
         }
 
         private void start() {
-            long millis = TimeUnit.NANOSECONDS.toMillis(time.waitNanos());
+            long millis =
+                    TimeUnit.NANOSECONDS.toMillis(
+                            Math.max(time.waitNanos(), debtNanos.getAsLong()));
             if (millis > 0) {
                 timer.after(millis, this::start);
                 return;

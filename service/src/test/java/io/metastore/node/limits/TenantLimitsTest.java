@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
+import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
@@ -126,6 +127,18 @@ class TenantLimitsTest {
         assertThat(burst(3, () -> get(tenant, administrator))).containsOnly(0L);
         assertThat(burst(3, () -> tenant.leases().keepAlive(keepAlive, client(tenant))))
                 .containsExactly(0L, 0L, 1_000L);
+    }
+
+    @Test
+    void a_compaction_pays_for_the_history_that_it_hashes_and_delays_no_read() {
+        Tenant tenant = member.add("a", limits -> limits.setReadBytesPerSecond(1_000));
+        member.await(put(tenant, "k", 100_000));
+        var compaction = CompactionRequest.newBuilder().setRevision(2).build();
+
+        assertThat(burst(2, () -> tenant.compactions().compact(compaction, client(tenant))))
+                .containsExactly(0L, EtcdError.TENANT_READS);
+
+        assertThat(burst(1, () -> get(tenant, client(tenant)))).containsExactly(0L);
     }
 
     @Test

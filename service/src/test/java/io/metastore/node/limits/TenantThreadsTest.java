@@ -56,6 +56,24 @@ class TenantThreadsTest {
     }
 
     @Test
+    void a_waiting_list_begins_when_the_responses_before_it_are_paid_for() {
+        threads.readBytes().take(5_000, 1_000);
+        for (int list = 0; list < 3; list++) {
+            threads.workers()
+                    .execute(
+                            () -> {
+                                lasting(0).run();
+                                threads.readBytes().take(500, 1_000);
+                            });
+        }
+        threads.replays().execute(lasting(0));
+
+        timer.passMillis(10_000);
+
+        assertThat(beginMillis).containsExactly(0L, 1_000L, 1_500L, 2_000L);
+    }
+
+    @Test
     void too_many_waiting_reads_are_refused() {
         threads.workers().execute(lasting(1_500));
         for (int read = 0; read < TenantThreads.WAITING_MAX; read++) {
