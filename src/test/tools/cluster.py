@@ -31,7 +31,7 @@ class Timing:
     window: float = 30
     short: float = 10
     settle_max: float = 30
-    # How often a round measures the figures that matter most.
+    # How often a round measures each figure.
     repeats: int = 3
 
 

@@ -2,12 +2,15 @@
 
 import dataclasses
 import json
+import math
 import statistics
 import sys
 import time
 from pathlib import Path
 
 Interval = tuple[float, float]
+# Student's t for 95 %, by the number of turns. Beyond these, the last one errs on the safe side.
+T_VALUES = {3: 4.30, 4: 3.18, 5: 2.78, 6: 2.57, 7: 2.45, 8: 2.36, 9: 2.31}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -24,6 +27,15 @@ def number(value: float) -> str:
     return f"{value:,.0f}" if abs(value) >= 100 else f"{value:.3g}"
 
 
+def paired(values: list[float], etcd: list[float]) -> tuple[float, Interval] | None:
+    """The ratio of figures that were measured in turn, and its interval of 95 %. That takes three pairs."""
+    if len(values) != len(etcd) or len(values) < min(T_VALUES) or min(*values, *etcd) <= 0:
+        return None
+    logs = [math.log(own / other) for own, other in zip(values, etcd, strict=True)]
+    mean, half = statistics.mean(logs), T_VALUES[min(len(logs), max(T_VALUES))] * statistics.stdev(logs) / math.sqrt(len(logs))
+    return math.exp(mean), (math.exp(mean - half), math.exp(mean + half))
+
+
 def cell(values: list[float], etcd: list[float], goal: str, interval: Interval | None = None) -> str:
     """The median, the range of the rounds, the ratio to etcd with its interval, and the goal."""
     if not values:
@@ -31,14 +43,15 @@ def cell(values: list[float], etcd: list[float], goal: str, interval: Interval |
     median = statistics.median(values)
     base = statistics.median(etcd) if etcd else 0
     text = number(median) + (f" ({number(min(values))} to {number(max(values))})" if len(values) > 1 else "")
+    times, interval = paired(values, etcd) or (median / base if base > 0 else 0, interval)
     if base > 0:
-        text = f"**{median / base:.2f} ×** {f'[{interval[0]:.2f} to {interval[1]:.2f}] ' if interval else ''}{text}"
+        text = f"**{times:.2f} ×** {f'[{interval[0]:.2f} to {interval[1]:.2f}] ' if interval else ''}{text}"
     if not goal or (goal.endswith("×") and base <= 0):
         return text
     sign, limit, *ratio = goal.split()
     if ratio and interval and interval[0] < float(limit) < interval[1]:
         return f"{text}; goal {goal} within the noise"
-    figure = median / base if ratio else median
+    figure = times if ratio else median
     met = figure >= float(limit) if sign == "≥" else figure <= float(limit)
     return f"{text}; goal {goal} {'met' if met else 'MISSED'}"
 

@@ -97,7 +97,7 @@ def steady(cluster: Cluster, *flags: object) -> Window:
 
 def brief(cluster: Cluster, *flags: object, at: Sequence[str] = ()) -> Window:
     """A load that does not depend on compactions, after a warm-up of the same length."""
-    short = cluster.setup.timing.short
+    short = cluster.setup.timing.short / 2
     rest(cluster)
     return windows(cluster, [short, 2 * short], *flags, at=at)[2 * short]
 

@@ -1,7 +1,7 @@
 """Measures MetaStore beside real etcd, and shows each goal beside its figure. Nothing else should use the machine.
 
-Without --size: the speed of three members. Each round starts a cluster of each product, and they take turns in each part.
-A round takes three quarters of an hour and 8 GiB of memory. The load is that of a Kubernetes API server.
+Without --size: the speed of three members. In each round, the products take three turns in each part.
+A round takes an hour and 8 GiB of memory. The load is that of a Kubernetes API server.
 With --ordinary: few writes from the start on, also through a real API server. A round takes half an hour.
 With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
 With --tenants: many tenants on one member, beside as many etcd processes, and beside each other. It takes 20 minutes.

@@ -13,16 +13,18 @@ from report import Report, Row
 PARTS = {
     "start": "the start, and the very first transaction, watch and compaction",
     "cold": "the first 40 s of load",
-    "warm": "rate, CPU time and memory after the warm-up, three times in a round",
-    "p99": "1,000 writes per second, three times in a round",
-    "lists": "warm beside ten lists of 500 objects per second, three times in a round",
-    "paced-lists": "p99 beside the same lists",
+    "warm": "rate, CPU time and memory after the warm-up",
+    "p99": "1,000 writes per second",
+    "lists": "warm beside ten lists of 500 objects per second",
     "single": "one writer",
     "keepalives": "100 leases, each renewed on its own stream",
     "repeated": "one small put or read, repeated by a client that needs little CPU time",
-    "tls": "cold, warm and p99 on another cluster, with certificates for clients and members",
+    "tls": "cold and warm on another cluster, with certificates for clients and members",
 }
-MORE = {"requests": "other kinds of requests, from `metastore bench`"}
+MORE = {
+    "paced-lists": "p99 beside the same lists",
+    "requests": "other kinds of requests, from `metastore bench`",
+}
 
 # The arguments of `metastore bench`, and the number of events for each put.
 REQUESTS = {
@@ -68,12 +70,15 @@ Step = tuple[str, Callable[[Cluster], None]]
 
 def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[str]) -> None:
     if plain := parts - {"tls"}:
-        others = {"lists": [lists] * setup.timing.repeats, "paced-lists": [paced_lists], "single": [single], "keepalives": [keepalives],
-                  "repeated": [repeated], "requests": [requests]}
-        steps = [(name, step) for name, some in others.items() if name in plain for step in some]
+        others = {"lists": lists, "paced-lists": paced_lists, "single": single, "keepalives": keepalives, "repeated": repeated,
+                  "requests": requests}
+        steps = [(name, step) for name, step in others.items() if name in plain for _ in range(setup.timing.repeats)]
         in_turn(setup, report, products, [("start", partial(start, parts=plain)), *writes(setup, "", plain), *steps])
+    if new := parts & {"start", "cold"}:
+        for _ in range(setup.timing.repeats - 1):
+            in_turn(setup, report, products, [("start", partial(start, parts=new)), *writes(setup, "", new)])
     if "tls" in parts:
-        steps = writes(setup, "tls-", {"cold", "warm", "p99"})
+        steps = writes(setup, "tls-", {"warm"})
         in_turn(setup, report, products, [("start", partial(start, parts=set())), *steps], tls=True)
 
 
@@ -117,7 +122,7 @@ def writes(setup: Setup, prefix: str, parts: set[str]) -> list[Step]:
         cluster.add(f"{prefix}p99", load.steady(cluster, "-rate", 1000).p99_millis)
 
     steps = [("cold", cold, parts - {"start"}), ("warm-up", warm_up, rest_of_warm_up > 0 and parts - {"start", "cold"}),
-             *[("warm", warm, "warm" in parts), ("p99", p99, "p99" in parts)] * (1 if prefix else timing.repeats)]
+             *[("warm", warm, "warm" in parts), ("p99", p99, "p99" in parts)] * timing.repeats]
     return [(prefix + name, step) for name, step, wanted in steps if wanted]
 
 

@@ -22,6 +22,11 @@ class CellTest(unittest.TestCase):
         self.assertEqual(cell([9000, 100, 3600], [2000], "≥ 1.7 ×"), "**1.80 ×** 3,600 (100 to 9,000); goal ≥ 1.7 × met")
         self.assertEqual(cell([30], [40, 50, 90], "≤ 0.5 ×"), "**0.60 ×** 30; goal ≤ 0.5 × MISSED")
 
+    def test_turns_in_pairs_give_an_interval_that_a_slow_machine_does_not_widen(self) -> None:
+        self.assertEqual(cell([20, 40, 80], [10, 20, 40], "≥ 1.9 ×"), "**2.00 ×** [2.00 to 2.00] 40 (20 to 80); goal ≥ 1.9 × met")
+        self.assertEqual(cell([10, 20, 40], [10, 10, 10], "≥ 1.9 ×"),
+                         "**2.00 ×** [0.36 to 11.18] 20 (10 to 40); goal ≥ 1.9 × within the noise")
+
     def test_an_absolute_goal_ignores_etcd(self) -> None:
         self.assertEqual(cell([60], [120], "≤ 50"), "**0.50 ×** 60; goal ≤ 50 MISSED")
 
