@@ -184,6 +184,23 @@ class Moves:
             leader.await_ready()
             self.move()
 
+    def mistakes(self) -> None:
+        pool, target = self.pool, OTHER[self.home]
+        with Step("a move with too little room, or with an address command that hangs, leaves the tenant where it is"):
+            small, plain = pool.directory / "small", pool.directory / "plain.yaml"
+            small.mkdir()
+            output(["mount", "-t", "tmpfs", "-o", "size=64k", "tmpfs", small])
+            try:
+                said = pool.run("tenant", "move", "acme", "--to", target, "--work-dir", small, code=1)
+            finally:
+                output(["umount", small])
+            expect("the refusal names the flag", "--work-dir has room for" in said, True)
+            plain.write_text(json.dumps({"clusters": json.loads(pool.file.read_text())["clusters"], "address": pool.haproxy.client}))
+            said = pool.run(*pool.moving("acme", "--to", target, "--pool", plain, "--address-command", "sleep 600",
+                                         "--address-timeout", "1s"), code=1)
+            expect("the failure names the command", "the address command has not ended within 1 s" in said, True)
+            self.settled()
+
     def cluster_down(self) -> None:
         with Step("a cluster that is down blocks only its own tenants"):
             for member in self.pool.clusters[OTHER[self.home]].members:
@@ -222,6 +239,7 @@ def work(setup: Setup, report: Report) -> None:
                 moves.killed(step, abort=True)
             if LONG:
                 moves.consistent()
+            moves.mistakes()
             moves.cluster_down()
             moves.check()
 

@@ -77,7 +77,7 @@ final class MovingTenants {
                 };
         var unused = wake.thenRun(() -> context.runOnContext(resume));
         waiting.add(wake);
-        tenant.counts().delayed();
+
         routing.vertx().setTimer(HOLD_MILLIS_MAX, timer -> wake.complete(null));
         if (tenant.record().getPlace() != TenantPlace.ARRIVING || !stays.getAsBoolean()) {
             wake.complete(null);

@@ -286,6 +286,9 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
                 (caller, failure) ->
                         context.runOnContext(
                                 now -> {
+                                    if (routing.response().closed()) {
+                                        return;
+                                    }
                                     try {
                                         if (failure != null) {
                                             refuse(routing, failure);

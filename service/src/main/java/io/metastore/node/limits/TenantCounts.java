@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class TenantCounts {
     final LongAdder writes = new LongAdder();
     final LongAdder reads = new LongAdder();
-    private final LongAdder delays = new LongAdder();
+    final LongAdder delays = new LongAdder();
     final LongAdder refusals = new LongAdder();
     final AtomicInteger requests = new AtomicInteger();
     private final AtomicInteger arrivals = new AtomicInteger();
@@ -32,7 +32,7 @@ public final class TenantCounts {
         return reads.sum();
     }
 
-    /** The requests that have waited for a rate, or for the end of a move. */
+    /** The requests that have waited for a rate. */
     public long delays() {
         return delays.sum();
     }
@@ -40,10 +40,6 @@ public final class TenantCounts {
     /** The requests and connections that a limit has refused. */
     public long refusals() {
         return refusals.sum();
-    }
-
-    public void delayed() {
-        delays.increment();
     }
 
     public void refused() {

@@ -318,7 +318,7 @@ public final class TenantPacing implements Pacing {
         if (millis == 0) {
             return operation.get();
         }
-        counts.delayed();
+        counts.delays.increment();
         var due = new CompletableFuture<Void>();
         timer.after(millis, () -> due.complete(null));
         return due.thenComposeAsync(now -> operation.get(), caller.executor());

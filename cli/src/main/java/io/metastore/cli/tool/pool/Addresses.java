@@ -6,26 +6,33 @@ import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Makes the host names of tenants lead to their clusters: with HAProxy, a command, or both. */
-public record Addresses(PoolFile pool, String command, Console console) {
+public record Addresses(PoolFile pool, String command, Duration patience, Console console) {
     public static final Flag COMMAND =
             Flag.text(
                     "address-command",
                     "A shell command that makes $METASTORE_HOSTS lead to $METASTORE_CLUSTER, in place of that in the pool's file.");
 
-    private static final long COMMAND_MINUTES_MAX = 5;
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     public static Addresses of(Pool pool, Invocation call) {
         String given = call.arguments().text(COMMAND.name());
         return new Addresses(
                 pool.file(),
                 given.isEmpty() ? pool.file().addressCommand() : given,
+                PATIENCE,
                 call.console());
+    }
+
+    /** The same, but the command is ended after this time. */
+    public Addresses within(Duration limit) {
+        return new Addresses(pool, command, limit, console);
     }
 
     /** Whether anything is configured that changes addresses. */
@@ -66,8 +73,8 @@ public record Addresses(PoolFile pool, String command, Console console) {
             }
         } catch (ToolFailure e) {
             throw new ToolFailure(
-                    "the tenant %s has been changed, but its address has not: %s. Run metastore pool sync"
-                            .formatted(tenant, e.getMessage()),
+                    "the tenant %s has been changed, but its address has not: %s. Run metastore pool sync %s"
+                            .formatted(tenant, e.getMessage(), pool.path()),
                     e);
         }
     }
@@ -93,13 +100,14 @@ public record Addresses(PoolFile pool, String command, Console console) {
                                                 .map(Object::toString)
                                                 .collect(Collectors.joining(","))));
         try {
+            console.err().printf("Running the address command for %s.%n", tenant).flush();
             Process process = builder.start();
-            if (!process.waitFor(COMMAND_MINUTES_MAX, TimeUnit.MINUTES)) {
+            if (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly();
                 throw new ToolFailure(
-                        "the address command has not ended within %d minutes"
-                                .formatted(COMMAND_MINUTES_MAX));
+                        "the address command has not ended within %d s"
+                                .formatted(patience.toSeconds()));
             }
             if (process.exitValue() != 0) {
                 throw new ToolFailure(

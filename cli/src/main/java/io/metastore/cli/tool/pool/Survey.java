@@ -78,6 +78,26 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
                                         .collect(Collectors.joining(" and ")));
     }
 
+    /** Names a copy that no move needs any more; empty if there is none. */
+    public static String remainder(List<Claim> claims) {
+        return claims.stream()
+                .skip(1)
+                .filter(
+                        claim ->
+                                claim.is(TenantPlace.COPYING, TenantPlace.ARRIVING)
+                                        && !claim.isPrimary()
+                                        && claims.get(0).is(TenantPlace.HERE))
+                .map(
+                        claim ->
+                                "the cluster %s has a copy of %s from a move that was undone. Remove it with metastore tenant move %s --abort"
+                                        .formatted(
+                                                claim.cluster(),
+                                                claim.tenant().getName(),
+                                                claim.tenant().getName()))
+                .findFirst()
+                .orElse("");
+    }
+
     /** The cluster that has the data of a tenant. */
     public Claim owner(String name) {
         List<Claim> claims = claims(name);

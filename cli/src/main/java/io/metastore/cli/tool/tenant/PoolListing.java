@@ -14,6 +14,7 @@ import io.metastore.text.ByteSize;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The tenants of all clusters of a pool. */
 final class PoolListing {
@@ -38,7 +39,7 @@ final class PoolListing {
     static int print(Invocation call, Survey survey, Comparator<TenantInfo> order) {
         List<String> problems = new ArrayList<>(survey.silences());
         survey.claims().values().stream()
-                .map(Survey::conflict)
+                .flatMap(claims -> Stream.of(Survey.conflict(claims), Survey.remainder(claims)))
                 .filter(text -> !text.isEmpty())
                 .forEach(problems::add);
         survey.listings()

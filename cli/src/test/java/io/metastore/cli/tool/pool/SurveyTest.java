@@ -67,6 +67,18 @@ class SurveyTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0,false", "2,true"})
+    void a_copy_that_its_source_outranks_is_reported(long generation, boolean reported) {
+        Survey survey =
+                of(
+                        acme(7, TenantPlace.HERE, "primary", generation),
+                        acme(7, TenantPlace.ARRIVING, "standby", 1));
+
+        assertThat(Survey.remainder(survey.claims("acme")).contains("b has a copy of acme"))
+                .isEqualTo(reported);
+    }
+
+    @ParameterizedTest
     @CsvSource({"8,HERE", "7,ARRIVING"})
     void two_primaries_of_one_name_are_reported(long id, TenantPlace place) {
         Survey survey = of(acme(7, TenantPlace.HERE, "primary", 2), acme(id, place, "primary", 1));

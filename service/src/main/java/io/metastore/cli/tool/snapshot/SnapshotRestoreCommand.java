@@ -290,7 +290,7 @@ From a continuous backup (see backup run), it restores any time or revision. It 
         if (restored.tenants() > 0) {
             context.console()
                     .print(
-                            "It also has %d tenants, with their host names, authorities and limits.%n"
+                            "Tenants besides that: %d, with their keys, host names, authorities and limits.%n"
                                     .formatted(restored.tenants()));
         }
         if (etcd != null) {

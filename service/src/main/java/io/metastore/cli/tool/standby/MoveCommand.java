@@ -30,9 +30,11 @@ import io.metastore.copy.Host;
 import io.metastore.copy.Site;
 import io.metastore.copy.follower.Follower;
 import io.metastore.copy.follower.FollowerStatus;
+import io.metastore.text.ByteSize;
 import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -54,6 +56,9 @@ public final class MoveCommand {
     private final Pool pool;
     private final Addresses addresses;
 
+    /** Whether an end of the command would leave all clients served. */
+    private volatile boolean copying;
+
     private MoveCommand(Invocation call) {
         this.call = call;
         flags = call.arguments();
@@ -64,7 +69,7 @@ public final class MoveCommand {
             throw new ToolUsageException("--pool is missing; see docs/pools.md for the file");
         }
         pool = given;
-        addresses = Addresses.of(pool, call);
+        addresses = Addresses.of(pool, call).within(flags.duration("address-timeout"));
     }
 
     public static Command command() {
@@ -169,10 +174,19 @@ Exits with 1 if the tenant is served where it was, and with 3 if its clients may
                         new ExitHook(
                                 () -> {
                                     console.error(
-                                            "interrupted; clients may be blocked. Repeat the command, or undo it with --abort");
+                                            "interrupted; %s. Repeat the command, or undo it with --abort"
+                                                    .formatted(
+                                                            copying
+                                                                    ? "the source still serves the tenant"
+                                                                    : "clients may be blocked"));
                                     work.close();
                                 })) {
-            begin(source, target, find(survey, claim -> claim.cluster().equals(to)));
+            Claim there = find(survey, claim -> claim.cluster().equals(to));
+            copying = there == null || there.is(TenantPlace.COPYING, TenantPlace.GONE);
+            if (copying) {
+                requireRoom(work.path(), owner.tenant());
+            }
+            begin(source, target, there);
             try {
                 return transfer(source, target, sites, work.path());
             } catch (ExplainedFailure e) {
@@ -181,6 +195,17 @@ Exits with 1 if the tenant is served where it was, and with 3 if its clients may
             }
         } catch (IOException e) {
             throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
+        }
+    }
+
+    /** Half of each page of a snapshot may be empty. */
+    private static void requireRoom(Path work, TenantInfo tenant) throws IOException {
+        long free = Files.getFileStore(work).getUsableSpace();
+        if (free < 2 * tenant.getSizeBytes()) {
+            throw new ToolFailure(
+                    "--work-dir has room for %s, but the copy may need %s; free that disk, or name another one"
+                            .formatted(
+                                    ByteSize.text(free), ByteSize.text(2 * tenant.getSizeBytes())));
         }
     }
 
@@ -229,6 +254,7 @@ Exits with 1 if the tenant is served where it was, and with 3 if its clients may
         if (original.getPlace() == TenantPlace.HERE) {
             follow(sites, target, work);
         }
+        copying = false;
         StandbyStatusResponse copy = target.persist(sites.target()::status);
         var fence =
                 new MoveFence(
@@ -353,7 +379,7 @@ Exits with 1 if the tenant is served where it was, and with 3 if its clients may
         try (var source = new TenantAt(pool, owner.cluster(), name)) {
             // Another generation stops a running move, and outranks a copy that does not respond.
             TenantInfo back = source.persist(() -> takeBack(source, copies));
-            addresses.follow(name, hosts(back), source.cluster);
+            pointBack(hosts(back), source.cluster, copies);
             for (Claim copy : copies) {
                 try (var target = new TenantAt(pool, copy.cluster(), name)) {
                     target.discard(target.persist(target::read));
@@ -373,6 +399,26 @@ Exits with 1 if the tenant is served where it was, and with 3 if its clients may
                     "cannot undo the move: %s\nClients may be blocked. Repeat the command."
                             .formatted(e.getMessage()));
             return Switch.BLOCKED;
+        }
+    }
+
+    /** An address that has never moved needs no command that works. */
+    private void pointBack(List<String> hosts, String source, List<Claim> copies) {
+        try {
+            addresses.follow(name, hosts, source);
+        } catch (ToolFailure e) {
+            if (copies.size() != 1) {
+                throw e;
+            }
+            try (var target = new TenantAt(pool, copies.get(0).cluster(), name)) {
+                if (!hosts.stream()
+                        .allMatch(host -> target.knock(pool, host).equals(TenantAt.ELSEWHERE))) {
+                    throw e;
+                }
+                console.error(
+                        "warning: the address cannot be set back, but from here it does not lead to "
+                                + target.cluster);
+            }
         }
     }
 

@@ -11,7 +11,6 @@ import io.metastore.cli.tool.pool.Pool;
 import io.metastore.copy.Host;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.follower.LastChanges;
-import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -98,7 +97,9 @@ final class MoveFence implements Fence {
         long earlierMillis = waitedMillis;
         point(seen);
         for (String name : seen.getSettings().getHosts().getValuesList()) {
-            for (String obstacle = knock(name); ; obstacle = knock(name)) {
+            for (String obstacle = target.knock(pool, name);
+                    ;
+                    obstacle = target.knock(pool, name)) {
                 waitedMillis = earlierMillis + host.steadyMillis() - begunMillis;
                 if (obstacle.isEmpty()) {
                     break;
@@ -125,17 +126,6 @@ final class MoveFence implements Fence {
         } catch (ToolFailure e) {
             throw new Switch.GivenUp(String.valueOf(e.getMessage()));
         }
-    }
-
-    /** Returns why a new client does not reach the target; empty if it does. */
-    private String knock(String name) {
-        long before = target.read().getLoad().getArrivals();
-        try {
-            pool.knock(name);
-        } catch (IOException e) {
-            return Reasons.of(e);
-        }
-        return target.read().getLoad().getArrivals() > before ? "" : "another server responds";
     }
 
     private TenantInfo requireOwn(TenantInfo original, TenantInfo copy) {

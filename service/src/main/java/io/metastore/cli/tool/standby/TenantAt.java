@@ -14,10 +14,14 @@ import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.pool.Pool;
 import io.metastore.copy.Site;
 import io.metastore.text.ExplainedFailure;
+import io.metastore.text.Reasons;
+import java.io.IOException;
 import java.util.function.Supplier;
 
 /** One tenant in one cluster of a pool, as its administrator sees it. Used by one thread. */
 final class TenantAt implements AutoCloseable {
+    static final String ELSEWHERE = "another server responds";
+
     /** Longer than an election. */
     private static final long PERSIST_MILLIS = 15_000;
 
@@ -62,6 +66,17 @@ final class TenantAt implements AutoCloseable {
                                 .setSettings(source.getSettings())
                                 .setOvercommit(overcommit)
                                 .build());
+    }
+
+    /** Returns why a new client does not reach this place by a host name; empty if it does. */
+    String knock(Pool pool, String host) {
+        long before = read().getLoad().getArrivals();
+        try {
+            pool.knock(host);
+        } catch (IOException e) {
+            return Reasons.of(e);
+        }
+        return read().getLoad().getArrivals() > before ? "" : ELSEWHERE;
     }
 
     /** Takes effect only if the tenant is still as it was seen. */
