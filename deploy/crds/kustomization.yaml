@@ -3,4 +3,5 @@ kind: Kustomization
 resources:
   - metastorebackups.metastore.io-v1.yml
   - metastoreclusters.metastore.io-v1.yml
+  - metastorepools.metastore.io-v1.yml
   - metastoretenants.metastore.io-v1.yml

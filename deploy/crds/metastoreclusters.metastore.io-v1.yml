@@ -938,6 +938,13 @@ spec:
                       type: "object"
                     type: "array"
                 type: "object"
+              pool:
+                description: "The MetaStorePool that runs this cluster, which sets\
+                  \ the field."
+                maxLength: 40
+                minLength: 1
+                pattern: "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"
+                type: "string"
               quota:
                 description: "Maximum size of the data, such as 2Gi. Writes beyond\
                   \ it are rejected."
@@ -1362,6 +1369,18 @@ spec:
                 \ the users of the primary, and the operator then signs in with a\
                 \ certificate"
               rule: "!has(self.standby) || !has(self.standby.secretName) || has(self.tls)"
+            - message: "pool cannot be changed, because the cluster has the CA of\
+                \ its pool"
+              rule: "has(self.pool) == has(oldSelf.pool) && (!has(self.pool) || self.pool\
+                \ == oldSelf.pool)"
+            - message: "a cluster of a pool needs tls without an issuer, and cannot\
+                \ be a standby"
+              rule: "!has(self.pool) || (has(self.tls) && !has(self.tls.issuer) &&\
+                \ !has(self.standby))"
+            - message: "backup.continuous.directory cannot be set in a pool, because\
+                \ each cluster needs its own"
+              rule: "!has(self.pool) || !has(self.backup) || !has(self.backup.continuous)\
+                \ || !has(self.backup.continuous.directory)"
           status:
             properties:
               backup:

@@ -18,13 +18,13 @@ spec:
       name: "Age"
       priority: 0
       type: "date"
-    - jsonPath: ".spec.cluster.name"
-      name: "Cluster"
-      priority: 0
-      type: "string"
     - jsonPath: ".status.backup.restorableUntil"
       name: "Restorable"
       priority: 1
+      type: "string"
+    - jsonPath: ".status.cluster"
+      name: "Cluster"
+      priority: 0
       type: "string"
     - jsonPath: ".status.conditions[?(@.type==\"Applied\")].reason"
       name: "Spec"
@@ -795,7 +795,8 @@ spec:
                 - message: "set either claimName or s3"
                   rule: "has(self.claimName) != has(self.s3)"
               cluster:
-                description: "The cluster that keeps the data."
+                description: "The cluster that keeps the data. Another name moves\
+                  \ the tenant within its pool."
                 properties:
                   name:
                     maxLength: 40
@@ -888,8 +889,11 @@ spec:
             - "cluster"
             type: "object"
             x-kubernetes-validations:
-            - message: "cluster cannot be changed, because the data would not move"
-              rule: "self.cluster == oldSelf.cluster"
+            - message: "cluster.namespace cannot be changed, because a tenant moves\
+                \ only within its pool"
+              rule: "has(self.cluster.__namespace__) == has(oldSelf.cluster.__namespace__)\
+                \ && (!has(self.cluster.__namespace__) || self.cluster.__namespace__\
+                \ == oldSelf.cluster.__namespace__)"
             - message: "quota must be a size such as 2Gi"
               rule: "!has(self.quota) || (isQuantity(self.quota) && quantity(self.quota).isGreaterThan(quantity('0')))"
           status:
@@ -918,6 +922,9 @@ spec:
                         type: "string"
                     type: "object"
                 type: "object"
+              cluster:
+                description: "The cluster that has the data, or from which it moves."
+                type: "string"
               conditions:
                 items:
                   properties:
@@ -937,6 +944,10 @@ spec:
                 type: "array"
               dataStore:
                 description: "Name of the DataStore for Kamaji."
+                type: "string"
+              movingTo:
+                description: "The other cluster of a move that is neither finished\
+                  \ nor undone."
                 type: "string"
               name:
                 description: "Name in the cluster. Once it is set, deleting this resource\

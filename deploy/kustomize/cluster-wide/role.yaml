@@ -4,16 +4,16 @@ kind: ClusterRole
 metadata:
   name: metastore-operator
 rules:
-  # The clusters: read them and say in the status what is.
+  # The clusters: read them and say in the status what is. Those of a pool are made and deleted.
   - apiGroups: [metastore.io]
     resources: [metastoreclusters]
-    verbs: [get, list, watch]
+    verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [metastore.io]
-    resources: [metastoreclusters/status, metastorebackups/status, metastoretenants/status]
+    resources: [metastoreclusters/status, metastorebackups/status, metastoretenants/status, metastorepools/status]
     verbs: [patch]
-  # A finalizer keeps a tenant until its access has ended.
+  # A finalizer keeps a tenant until its access has ended, and a pool until its clusters have no tenants.
   - apiGroups: [metastore.io]
-    resources: [metastoretenants]
+    resources: [metastoretenants, metastorepools]
     verbs: [get, list, watch, patch]
   # Backups that the schedule asks for are made, and forgotten when there are enough.
   - apiGroups: [metastore.io]

@@ -20,3 +20,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
+            - name: QUARKUS_OPERATOR_SDK_CONTROLLERS_METASTOREPOOL_NAMESPACES
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace

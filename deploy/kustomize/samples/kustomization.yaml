@@ -8,3 +8,4 @@ resources:
   - standby.yaml
   - kamaji.yaml
   - tenants.yaml
+  - pool.yaml

@@ -58,6 +58,18 @@ import org.jspecify.annotations.Nullable;
         message =
                 "standby.secretName requires tls, because the standby gets the users of the primary,"
                         + " and the operator then signs in with a certificate")
+@ValidationRule(
+        value =
+                "has(self.pool) == has(oldSelf.pool) && (!has(self.pool) || self.pool == oldSelf.pool)",
+        message = "pool cannot be changed, because the cluster has the CA of its pool")
+@ValidationRule(
+        value = "!has(self.pool) || (has(self.tls) && !has(self.tls.issuer) && !has(self.standby))",
+        message = "a cluster of a pool needs tls without an issuer, and cannot be a standby")
+@ValidationRule(
+        value =
+                "!has(self.pool) || !has(self.backup) || !has(self.backup.continuous) || !has(self.backup.continuous.directory)",
+        message =
+                "backup.continuous.directory cannot be set in a pool, because each cluster needs its own")
 public record ClusterSpec(
         @Required
                 @Min(1)
@@ -122,7 +134,12 @@ public record ClusterSpec(
                 @Nullable Boolean paused,
         @JsonPropertyDescription(
                         "Who may ask for a MetaStoreTenant (default: only this namespace).")
-                @Nullable TenantsSpec tenants) {
+                @Nullable TenantsSpec tenants,
+        @Size(min = 1, max = MetaStoreCluster.NAME_LENGTH_MAX)
+                @Pattern(TenantsSpec.NAME)
+                @JsonPropertyDescription(
+                        "The MetaStorePool that runs this cluster, which sets the field.")
+                @Nullable String pool) {
 
     /** The default number of members. */
     public static final int REPLICAS = 3;
@@ -136,7 +153,7 @@ public record ClusterSpec(
         var tls = new TlsSpec(null, null);
         return new ClusterSpec(
                 null, image, null, null, null, quota, null, pod, null, null, null, tls, null,
-                backup, null, null, null, null, null, null);
+                backup, null, null, null, null, null, null, null);
     }
 
     public TenantsSpec tenantsOrDefault() {

@@ -22,7 +22,7 @@ import java.util.Objects;
 @ValidationRule(
         value = "size(self.metadata.name) <= " + MetaStoreCluster.NAME_LENGTH_MAX,
         message = "the maximum length of the name is " + MetaStoreCluster.NAME_LENGTH_MAX)
-@AdditionalPrinterColumn(name = "Cluster", jsonPath = ".spec.cluster.name")
+@AdditionalPrinterColumn(name = "Cluster", jsonPath = ".status.cluster")
 @AdditionalPrinterColumn(
         name = "Ready",
         jsonPath = ".status.conditions[?(@.type==\"Ready\")].status")
@@ -51,6 +51,11 @@ public final class MetaStoreTenant extends CustomResource<TenantSpec, TenantStat
 
     public String clusterName() {
         return String.valueOf(cluster().name());
+    }
+
+    /** The cluster that has its data, or that is to get it first. */
+    public String home() {
+        return Objects.requireNonNullElse(statusOrNone().cluster(), clusterName());
     }
 
     public String clusterNamespace() {

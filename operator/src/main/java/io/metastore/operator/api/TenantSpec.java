@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The desired state of a tenant. */
 @ValidationRule(
-        value = "self.cluster == oldSelf.cluster",
-        message = "cluster cannot be changed, because the data would not move")
+        value =
+                "has(self.cluster.__namespace__) == has(oldSelf.cluster.__namespace__) && (!has(self.cluster.__namespace__) || self.cluster.__namespace__ == oldSelf.cluster.__namespace__)",
+        message =
+                "cluster.namespace cannot be changed, because a tenant moves only within its pool")
 @ValidationRule(
         value =
                 "!has(self.quota) || (isQuantity(self.quota) && quantity(self.quota)"
@@ -21,7 +23,9 @@ import org.jspecify.annotations.Nullable;
                         + ")",
         message = "quota must be a size such as 2Gi")
 public record TenantSpec(
-        @Required @JsonPropertyDescription("The cluster that keeps the data.")
+        @Required
+                @JsonPropertyDescription(
+                        "The cluster that keeps the data. Another name moves the tenant within its pool.")
                 @Nullable Cluster cluster,
         @Size(min = 1, max = 32)
                 @JsonPropertyDescription(

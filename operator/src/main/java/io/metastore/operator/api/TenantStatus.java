@@ -12,6 +12,10 @@ public record TenantStatus(
         @JsonPropertyDescription(
                         "Name in the cluster. Once it is set, deleting this resource ends the access.")
                 @Nullable String name,
+        @JsonPropertyDescription("The cluster that has the data, or from which it moves.")
+                @Nullable String cluster,
+        @JsonPropertyDescription("The other cluster of a move that is neither finished nor undone.")
+                @Nullable String movingTo,
         @JsonPropertyDescription("Secret with ca.crt, tls.crt, tls.key and endpoints.")
                 @Nullable String secretName,
         @JsonPropertyDescription("Name of the DataStore for Kamaji.") @Nullable String dataStore,
@@ -22,5 +26,5 @@ public record TenantStatus(
                 @Nullable ContinuousStatus backup,
         @Nullable List<Condition> conditions) {
     static final TenantStatus NONE =
-            new TenantStatus(null, null, null, null, null, null, null, null);
+            new TenantStatus(null, null, null, null, null, null, null, null, null, null);
 }

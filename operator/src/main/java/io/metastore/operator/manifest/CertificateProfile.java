@@ -22,7 +22,7 @@ public record CertificateProfile(String secret, String commonName, List<String> 
     public static List<CertificateProfile> of(MetaStoreCluster cluster) {
         Names names = Names.of(cluster);
         List<CertificateProfile> all = new ArrayList<>();
-        all.add(new CertificateProfile(names.memberSecret(), names.cluster(), hosts(names)));
+        all.add(new CertificateProfile(names.memberSecret(), names.cluster(), hosts(cluster)));
         all.add(new CertificateProfile(names.rootSecret(), "root", List.of()));
         AuthSpec auth = cluster.getSpec().auth();
         for (UserSpec user : auth == null ? List.<UserSpec>of() : auth.usersOrEmpty()) {
@@ -32,11 +32,15 @@ public record CertificateProfile(String secret, String commonName, List<String> 
         return all;
     }
 
-    private static List<String> hosts(Names names) {
+    private static List<String> hosts(MetaStoreCluster cluster) {
+        Names names = Names.of(cluster);
         List<String> hosts = new ArrayList<>(List.of(names.host("*"), names.fullHost("*")));
         hosts.addAll(names.clientHosts());
         // For kubectl port-forward.
         hosts.add("localhost");
+        if (cluster.getSpec().pool() != null) {
+            hosts.add(TenantAddress.wildcard(names.namespace()));
+        }
         return hosts;
     }
 }

@@ -21,7 +21,8 @@ public final class DataStore extends CustomResource<Map<String, Object>, Map<Str
      * @param own the names of the tenant's stand-in
      * @param authoritySecret has the key of the tenant's authority
      */
-    public static DataStore of(String name, Names own, String authoritySecret, Names cluster) {
+    public static DataStore of(
+            String name, Names own, String authoritySecret, TenantAddress address) {
         var store = new DataStore();
         store.setMetadata(new ObjectMetaBuilder().withName(name).withLabels(own.labels()).build());
         var key = content(own, own.rootSecret(), TlsSecrets.KEY);
@@ -33,7 +34,7 @@ public final class DataStore extends CustomResource<Map<String, Object>, Map<Str
                         "driver",
                         "etcd",
                         "endpoints",
-                        List.of(cluster.clientHost() + ":" + Ports.CLIENT),
+                        List.of(address.host() + ":" + Ports.CLIENT),
                         "tlsConfig",
                         Map.of(
                                 "certificateAuthority",

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.ServicePortBuilder;
 import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.MetaStoreTenant;
 import java.util.Map;
 
 /** The services of a cluster. */
@@ -38,6 +39,25 @@ public final class Services {
                 .withNewSpec()
                 .withType("ClusterIP")
                 .withSelector(names.selector())
+                .withPorts(port("client", Ports.CLIENT))
+                .endSpec()
+                .build();
+    }
+
+    /**
+     * The address of a tenant in a pool, which leads to one cluster. It has no owner, because it
+     * outlives that cluster, and the tenant may be in another namespace.
+     */
+    public static Service tenant(MetaStoreTenant tenant, String cluster) {
+        TenantAddress address = TenantAddress.inPool(tenant);
+        return new ServiceBuilder()
+                .withMetadata(Pools.metadata(address.namespace(), address.service(), "tenant"))
+                .editMetadata()
+                .addToAnnotations("metastore.io/tenant", tenant.nameInCluster())
+                .endMetadata()
+                .withNewSpec()
+                .withType("ClusterIP")
+                .withSelector(new Names(address.namespace(), cluster, true).selector())
                 .withPorts(port("client", Ports.CLIENT))
                 .endSpec()
                 .build();

@@ -10,6 +10,8 @@ import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.GetTenantRequest;
+import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.RemoveTenantRequest;
 import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.api.tenant.TenantInfo;
@@ -35,6 +37,14 @@ public final class GrpcTenantCalls implements TenantCalls {
             }
             throw e;
         }
+    }
+
+    @Override
+    public ListTenantsResponse list(MemberAddress address) {
+        return call(
+                address,
+                TenantsGrpc.getListTenantsMethod(),
+                ListTenantsRequest.newBuilder().setBrief(true).build());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.metastore.operator.member;
 
+import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantSettings;
 import java.util.Optional;
@@ -11,6 +12,9 @@ import java.util.Optional;
 public interface TenantCalls {
     /** Empty if the cluster has no such tenant. */
     Optional<TenantInfo> get(MemberAddress address, String name);
+
+    /** All tenants, without their loads and certificates. */
+    ListTenantsResponse list(MemberAddress address);
 
     TenantInfo add(MemberAddress address, String name, TenantSettings settings, boolean overcommit);
 

@@ -1,6 +1,7 @@
 package io.metastore.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.metastore.operator.api.Issuer;
@@ -11,6 +12,8 @@ import io.metastore.operator.certificate.Issued;
 import io.metastore.operator.manifest.Certificate;
 import io.metastore.operator.manifest.CertificateProfile;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.Pools;
+import io.metastore.operator.manifest.TenantAddress;
 import io.metastore.operator.manifest.TlsSecrets;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
@@ -100,7 +103,8 @@ public class CertificateKeeper {
     }
 
     private void issue(MetaStoreCluster cluster) {
-        Authority authority = authority(cluster);
+        String pool = cluster.getSpec().pool();
+        Authority authority = pool == null ? authority(cluster) : authorityOfPool(cluster, pool);
         for (CertificateProfile profile : CertificateProfile.of(cluster)) {
             Secret present = secret(cluster, profile.secret());
             if (present == null || authority.isOutdated(issued(present), profile.hosts())) {
@@ -108,6 +112,29 @@ public class CertificateKeeper {
                 apply(manifest(cluster, profile.secret(), authority, issued));
             }
         }
+    }
+
+    /** The first cluster creates it. It outlives them all, as their volumes may. */
+    private synchronized Authority authorityOfPool(MetaStoreCluster cluster, String pool) {
+        ObjectMeta wanted = Pools.authority(cluster.getMetadata().getNamespace(), pool);
+        Secret present =
+                client.secrets()
+                        .inNamespace(wanted.getNamespace())
+                        .withName(wanted.getName())
+                        .get();
+        if (present == null) {
+            Authority created = Authority.create(pool + " pool CA", clock);
+            Secret secret = manifest(cluster, wanted.getName(), created, created.own());
+            secret.setMetadata(wanted);
+            client.resource(secret).create();
+            return created;
+        }
+        if (!Pools.AUTHORITY.equals(present.getMetadata().getLabels().get(Names.COMPONENT_LABEL))) {
+            throw new IllegalStateException(
+                    "secret %s does not belong to the pool; delete or rename it"
+                            .formatted(wanted.getName()));
+        }
+        return new Authority(issued(present), clock);
     }
 
     /**
@@ -137,7 +164,8 @@ public class CertificateKeeper {
     }
 
     /** Of the cluster, the secret gets only what is public: its authority and its address. */
-    void keepRootOfTenant(MetaStoreCluster standIn, Authority authority, Names cluster) {
+    void keepRootOfTenant(
+            MetaStoreCluster standIn, Authority authority, Names cluster, TenantAddress address) {
         String name = Names.of(standIn).rootSecret();
         Secret present = secret(standIn, name);
         Issued issued =
@@ -148,7 +176,7 @@ public class CertificateKeeper {
                 authority.own().certificate()
                         + TlsSecrets.text(root(cluster), TlsSecrets.AUTHORITY);
         Secret wanted = TlsSecrets.of(standIn, name, trusted, issued.certificate(), issued.key());
-        wanted.getData().put(TlsSecrets.ENDPOINTS, TlsSecrets.encoded(cluster.clientUrl()));
+        wanted.getData().put(TlsSecrets.ENDPOINTS, TlsSecrets.encoded(address.url()));
         if (present == null
                 || !present.getData().entrySet().containsAll(wanted.getData().entrySet())) {
             apply(wanted);

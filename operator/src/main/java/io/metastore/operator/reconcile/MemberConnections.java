@@ -54,17 +54,17 @@ public class MemberConnections {
         if (last != null && last.version().equals(version)) {
             return last.tls();
         }
-        ClusterTls tls = tls(names, secret);
+        ClusterTls tls = tls(names.clientHost(), secret);
         used.put(uid, new Used(version, tls));
         return tls;
     }
 
     /** Connects to a cluster with the certificate in a secret. */
-    static ClusterTls tls(Names names, Secret secret) {
+    static ClusterTls tls(String host, Secret secret) {
         return ClusterTls.of(
                 TlsSecrets.text(secret, TlsSecrets.AUTHORITY),
                 TlsSecrets.text(secret, TlsSecrets.CERTIFICATE),
                 TlsSecrets.text(secret, TlsSecrets.KEY),
-                names.clientHost());
+                host);
     }
 }

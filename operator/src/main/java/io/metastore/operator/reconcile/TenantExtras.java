@@ -9,6 +9,7 @@ import io.metastore.operator.manifest.BackupAgents;
 import io.metastore.operator.manifest.DataStore;
 import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.TenantAddress;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.HttpURLConnection;
 import java.time.Clock;
@@ -30,9 +31,9 @@ public class TenantExtras {
     }
 
     /** The agent runs in the tenant's namespace, with the tenant's own secret. */
-    void startAgent(MetaStoreCluster standIn, Names cluster) {
+    void startAgent(MetaStoreCluster standIn, TenantAddress address) {
         if (standIn.getSpec().backup() != null) {
-            apply(BackupAgents.deployment(standIn, images, cluster.clientUrl()));
+            apply(BackupAgents.deployment(standIn, images, address.url()));
         }
     }
 

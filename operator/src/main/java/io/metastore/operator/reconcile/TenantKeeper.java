@@ -3,6 +3,7 @@ package io.metastore.operator.reconcile;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.api.tenant.TenantSettings;
@@ -15,6 +16,7 @@ import io.metastore.operator.api.VolumePolicy;
 import io.metastore.operator.certificate.Authority;
 import io.metastore.operator.certificate.Issued;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.TenantAddress;
 import io.metastore.operator.member.ClusterTls;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCallException;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Keeps tenants in their clusters. Only the operator calls as the administrator. Methods throw
@@ -77,11 +80,11 @@ public class TenantKeeper {
                 .filter(now -> now.getMetadata().getUid().equals(tenant.getMetadata().getUid()));
     }
 
-    Optional<MetaStoreCluster> cluster(MetaStoreTenant tenant) {
+    Optional<MetaStoreCluster> cluster(MetaStoreTenant tenant, String name) {
         return Optional.ofNullable(
                         client.resources(MetaStoreCluster.class)
                                 .inNamespace(tenant.clusterNamespace())
-                                .withName(tenant.clusterName())
+                                .withName(name)
                                 .get())
                 .filter(cluster -> !cluster.isMarkedForDeletion());
     }
@@ -112,15 +115,20 @@ public class TenantKeeper {
     }
 
     Link link(MetaStoreCluster cluster, MetaStoreTenant tenant) {
+        String name = tenant.nameInCluster();
+        return ask(cluster, member -> new Link(cluster, member, name, calls.get(member, name)));
+    }
+
+    ListTenantsResponse list(MetaStoreCluster cluster) {
+        return ask(cluster, calls::list);
+    }
+
+    private <T> T ask(MetaStoreCluster cluster, Function<MemberAddress, T> question) {
         String cause = "no member is ready";
         for (MemberAddress member :
                 connections.to(cluster, readyMembers(Names.of(cluster))).values()) {
             try {
-                return new Link(
-                        cluster,
-                        member,
-                        tenant.nameInCluster(),
-                        calls.get(member, tenant.nameInCluster()));
+                return question.apply(member);
             } catch (MemberCallException e) {
                 cause = String.valueOf(e.getMessage());
             }
@@ -154,11 +162,14 @@ public class TenantKeeper {
      * Adds the tenant, or adopts the one that has its name, for the clients of this authority
      * alone.
      */
-    Link admit(Link link, Authority authority, TenantLimits limits) {
+    Link admit(Link link, Authority authority, TenantLimits limits, TenantAddress address) {
         var settings =
                 TenantSettings.newBuilder()
                         .setAuthorities(
                                 Texts.newBuilder().addValues(authority.own().certificate()));
+        if (address.own()) {
+            settings.setHosts(Texts.newBuilder().addValues(address.host()));
+        }
         if (link.info().isEmpty()) {
             return link.with(
                     calls.add(
@@ -167,11 +178,13 @@ public class TenantKeeper {
                             settings.setLimits(limits).build(),
                             link.overcommits()));
         }
+        TenantSettings has = link.info().get().getSettings();
         List<X509Certificate> present =
-                link.info().get().getSettings().getAuthorities().getValuesList().stream()
+                has.getAuthorities().getValuesList().stream()
                         .map(pem -> new Issued(pem, "").parse())
                         .toList();
         return present.equals(List.of(authority.own().parse()))
+                        && (!address.own() || has.getHosts().equals(settings.getHosts()))
                 ? link
                 : set(link, settings.build());
     }
@@ -207,8 +220,13 @@ public class TenantKeeper {
         }
     }
 
+    /** Removes what an earlier tenant of this name has left behind when it moved. */
+    void removeRemainder(Link link) {
+        calls.remove(link.member(), link.info().orElseThrow());
+    }
+
     /** Uses the secret as a client does. */
-    void check(Link link, Secret secret) {
+    void check(Link link, Secret secret, TenantAddress address) {
         TenantInfo info = link.info().orElseThrow();
         if (!info.getMode().equals("primary")) {
             throw new TenantObstacle(
@@ -216,7 +234,7 @@ public class TenantKeeper {
                     "the tenant is a standby; switch to it or promote it with metastore standby and --tenant "
                             + link.name());
         }
-        ClusterTls tls = MemberConnections.tls(Names.of(link.cluster()), secret);
+        ClusterTls tls = MemberConnections.tls(address.host(), secret);
         if (calls.read(new MemberAddress(link.member().target(), tls)) != info.getClusterId()) {
             throw new TenantObstacle("Failed", "the secret does not lead to this tenant");
         }

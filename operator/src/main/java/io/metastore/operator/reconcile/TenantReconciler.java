@@ -17,12 +17,14 @@ import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.MetaStoreTenant;
 import io.metastore.operator.api.TenantStatus;
 import io.metastore.operator.manifest.Names;
+import io.metastore.operator.reconcile.TenantMoves.Progress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /** Reconciles a tenant, and ends its access before the resource goes. */
@@ -36,14 +38,13 @@ public final class TenantReconciler
     static final String NAME = "metastoretenant";
 
     private static final Duration AFTER_CHANGE = Duration.ofMillis(200);
+    private static final Duration WHILE_MOVING = Duration.ofSeconds(1);
     private static final Duration WHILE_WAITING = Duration.ofSeconds(10);
 
     /** Long, because a cluster can have a thousand tenants, and each look takes two handshakes. */
     private static final Duration WHILE_SETTLED = Duration.ofMinutes(1);
 
-    private final TenantKeeper keeper;
-    private final CertificateKeeper certificates;
-    private final TenantExtras extras;
+    private final TenantPass.Tools tools;
     private final Events events;
     private final Clock clock;
 
@@ -51,11 +52,11 @@ public final class TenantReconciler
             TenantKeeper keeper,
             CertificateKeeper certificates,
             TenantExtras extras,
+            TenantPlaces places,
+            TenantMoves moves,
             Events events,
             Clock clock) {
-        this.keeper = keeper;
-        this.certificates = certificates;
-        this.extras = extras;
+        this.tools = new TenantPass.Tools(keeper, certificates, extras, places, moves);
         this.events = events;
         this.clock = clock;
     }
@@ -78,14 +79,15 @@ public final class TenantReconciler
         return context.getPrimaryCache()
                 .list(
                         tenant ->
-                                tenant.clusterName().equals(cluster.cluster())
+                                (tenant.clusterName().equals(cluster.cluster())
+                                                || tenant.home().equals(cluster.cluster()))
                                         && tenant.clusterNamespace().equals(cluster.namespace()))
                 .map(ResourceID::fromResource)
                 .collect(Collectors.toSet());
     }
 
     /** What matters to the tenants of a cluster. The rest of its status changes all the time. */
-    private static List<Object> forTenants(MetaStoreCluster cluster) {
+    static List<Object> forTenants(MetaStoreCluster cluster) {
         Optional<ClusterStatus> status = Optional.ofNullable(cluster.getStatus());
         return List.of(
                 cluster.getMetadata().getGeneration(),
@@ -98,21 +100,21 @@ public final class TenantReconciler
     public UpdateControl<MetaStoreTenant> reconcile(
             MetaStoreTenant tenant, Context<MetaStoreTenant> context) {
         TenantStatus before = tenant.statusOrNone();
-        TenantStatus status =
-                new TenantPass(tenant, keeper, certificates, extras)
-                        .run(clock, finding -> tell(tenant, finding));
+        var pass = new TenantPass(tenant, tools);
+        TenantStatus status = pass.run(clock, finding -> tell(tenant, finding));
         boolean settled =
                 Objects.requireNonNull(status.conditions()).stream()
                         .allMatch(condition -> condition.getStatus().equals("True"));
-        Duration pause = settled ? WHILE_SETTLED : WHILE_WAITING;
+        Duration pause = pass.isMoving() ? WHILE_MOVING : settled ? WHILE_SETTLED : WHILE_WAITING;
         UpdateControl<MetaStoreTenant> control =
                 status.equals(before)
                         ? UpdateControl.noUpdate()
                         : UpdateControl.patchStatus(
                                 StatusPatch.of(new MetaStoreTenant(), tenant, status));
-        // The next steps wait until these two are in the status.
+        // The next steps wait until these are in the status.
         boolean same =
                 Objects.equals(status.name(), before.name())
+                        && Objects.equals(status.movingTo(), before.movingTo())
                         && Objects.equals(status.quota(), before.quota());
         return control.rescheduleAfter(same ? pause : AFTER_CHANGE);
     }
@@ -125,19 +127,41 @@ public final class TenantReconciler
 
     @Override
     public DeleteControl cleanup(MetaStoreTenant tenant, Context<MetaStoreTenant> context) {
+        var ended = new AtomicBoolean(true);
         Optional<TenantObstacle> obstacle =
-                TenantObstacle.in(() -> keeper.latest(tenant).ifPresent(this::end));
+                TenantObstacle.in(
+                        () -> tools.keeper().latest(tenant).ifPresent(now -> ended.set(end(now))));
         if (obstacle.isEmpty()) {
-            return DeleteControl.defaultDelete();
+            return ended.get()
+                    ? DeleteControl.defaultDelete()
+                    : DeleteControl.noFinalizerRemoval().rescheduleAfter(WHILE_MOVING);
         }
         events.tell(tenant, "DeletionWaits", String.valueOf(obstacle.get().getMessage()), true);
         return DeleteControl.noFinalizerRemoval().rescheduleAfter(WHILE_SETTLED);
     }
 
-    private void end(MetaStoreTenant tenant) {
-        if (tenant.statusOrNone().name() != null) {
-            keeper.cluster(tenant).ifPresent(cluster -> keeper.end(cluster, tenant));
+    /** Returns false while a job finishes or undoes a move. */
+    private boolean end(MetaStoreTenant tenant) {
+        String holder = tenant.home();
+        String movingTo = tenant.statusOrNone().movingTo();
+        if (movingTo != null) {
+            Progress progress = tools.moves().advance(tenant, movingTo);
+            Optional<Finding> stuck = progress.finding().filter(Finding::warning);
+            if (stuck.isPresent()) {
+                throw new TenantObstacle(stuck.get().reason(), stuck.get().message());
+            }
+            if (progress.finding().isPresent()) {
+                return false;
+            }
+            holder = progress.holder();
         }
-        extras.deleteDataStore(tenant);
+        if (tenant.statusOrNone().name() != null) {
+            tools.keeper()
+                    .cluster(tenant, holder)
+                    .ifPresent(cluster -> tools.keeper().end(cluster, tenant));
+            tools.places().deleteService(tenant);
+        }
+        tools.extras().deleteDataStore(tenant);
+        return true;
     }
 }

@@ -23,12 +23,16 @@ final class CrdTest {
             strings = {
                 "metastoreclusters.metastore.io-v1.yml",
                 "metastorebackups.metastore.io-v1.yml",
+                "metastorepools.metastore.io-v1.yml",
                 "metastoretenants.metastore.io-v1.yml"
             })
     void committed_definition_is_that_of_the_classes(String file) throws IOException {
         new CRDGenerator()
                 .customResourceClasses(
-                        MetaStoreCluster.class, MetaStoreBackup.class, MetaStoreTenant.class)
+                        MetaStoreCluster.class,
+                        MetaStoreBackup.class,
+                        MetaStoreTenant.class,
+                        MetaStorePool.class)
                 .inOutputDir(generated.toFile())
                 .detailedGenerate();
         if (Boolean.getBoolean("metastore.crds.write")) {

@@ -197,6 +197,11 @@ final class KubeLab implements AutoCloseable {
         return (ip == null ? "127.0.0.1" : ip) + ":2379";
     }
 
+    /** Where the service of a tenant takes connections. */
+    String addressOfService(String host) {
+        return kubelet.address(host) + ":2379";
+    }
+
     void await(String what, BooleanSupplier holds) throws InterruptedException {
         for (int looks = 0; !holds.getAsBoolean(); looks++) {
             assertThat(looks)

@@ -829,6 +829,43 @@ final class OperatorIT {
 
     @Test
     @Order(29)
+    void a_tenant_moves_within_its_pool_and_no_call_fails() throws Exception {
+        try (var tenant = new MovingTenant(lab)) {
+            tenant.beginsInTheFirstCluster();
+            if (FULL) {
+                movesThereAndBackDespiteObstacles(tenant);
+            }
+            tenant.keepsItsClusterInThePool();
+
+            tenant.isAskedToMove("main-b");
+
+            tenant.arrivesIn("main-b");
+            tenant.hasEachWriteOnce();
+            tenant.goesWithItsPool();
+        }
+    }
+
+    private static void movesThereAndBackDespiteObstacles(MovingTenant tenant) throws Exception {
+        tenant.getsABackup();
+        tenant.refusesWhatCannotWork();
+        tenant.isAskedToMove("main-b");
+        tenant.awaitJob();
+        tenant.isAskedToMove("main-a");
+        tenant.arrivesIn("main-a");
+
+        tenant.isAskedToMove("main-b");
+        tenant.awaitJob();
+        (second == null ? first : second).kill();
+        second = lab.operator(OPERATOR_NAMESPACE, "operator-1", false);
+        tenant.arrivesIn("main-b");
+        tenant.isStillBackedUp();
+
+        tenant.isAskedToMove("main-a");
+        tenant.arrivesIn("main-a");
+    }
+
+    @Test
+    @Order(30)
     void an_operator_for_one_namespace_begins_a_cluster_of_three_with_a_backup() throws Exception {
         second.kill();
         lab.applyOverlay("one-namespace");
@@ -844,7 +881,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(30)
+    @Order(31)
     void a_cluster_begins_with_a_backup_in_s3() throws Exception {
         lab.create(
                 """
@@ -860,7 +897,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(31)
+    @Order(32)
     void a_continuous_backup_brings_a_deleted_key_back_on_all_members() throws Exception {
         var rewound = new SecureCluster(lab, "rewound");
 
@@ -872,7 +909,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(32)
+    @Order(33)
     void a_cluster_of_the_last_release_is_upgraded_and_then_rejects_that_image() throws Exception {
         assertThat(System.getProperty("e2e.release"))
                 .as("-De2e.release=$(src/test/builders/build.sh release)")
@@ -912,7 +949,7 @@ final class OperatorIT {
     }
 
     @Test
-    @Order(33)
+    @Order(34)
     void the_operator_was_refused_nothing_and_may_nothing_that_it_does_not_do() throws Exception {
         assertThat(lab.rights().refused()).isEmpty();
         assertThat(lab.rights().unused(lab.admin()))

@@ -76,7 +76,7 @@ final class OperatorProcess implements AutoCloseable {
         builder.environment().put("QUARKUS_HTTP_PORT", String.valueOf(port));
         builder.environment().put("METASTORE_OPERATOR_IMAGE_VERSION", "1");
         if (replica.alone()) {
-            Stream.of("METASTORECLUSTER", "METASTOREBACKUP", "METASTORETENANT")
+            Stream.of("METASTORECLUSTER", "METASTOREBACKUP", "METASTORETENANT", "METASTOREPOOL")
                     .map("QUARKUS_OPERATOR_SDK_CONTROLLERS_%s_NAMESPACES"::formatted)
                     .forEach(name -> builder.environment().put(name, replica.namespace()));
         }

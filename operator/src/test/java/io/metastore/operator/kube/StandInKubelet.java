@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.SecretKeySelector;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -55,6 +56,9 @@ final class StandInKubelet implements AutoCloseable {
 
     /** Of clusters' services for clients: the member that was seen ready last stands for all. */
     private final Map<String, String> readyAddresses = new TreeMap<>();
+
+    /** The services of tenants, by their host names. */
+    private final Map<String, StandInService> services = new HashMap<>();
 
     private final Map<String, String> reported = new HashMap<>();
     private final Thread thread = new Thread(this::run, "stand-in-kubelet");
@@ -128,6 +132,28 @@ final class StandInKubelet implements AutoCloseable {
         }
         secrets.refresh();
         present.values().forEach(this::keep);
+        client.services()
+                .inAnyNamespace()
+                .withLabel("app.kubernetes.io/component", "tenant")
+                .list()
+                .getItems()
+                .forEach(this::route);
+    }
+
+    private void route(Service service) {
+        String namespace = service.getMetadata().getNamespace();
+        String host = "%s.%s.svc".formatted(service.getMetadata().getName(), namespace);
+        String cluster = service.getSpec().getSelector().get("app.kubernetes.io/instance");
+        services.computeIfAbsent(host, first -> new StandInService(address(first)))
+                .select(readyAddresses.get("%s-client.%s.svc".formatted(cluster, namespace)));
+    }
+
+    /** The address of a pod or of a tenant's service, which it gets at first use. */
+    synchronized String address(String host) {
+        String address =
+                addresses.computeIfAbsent(host, h -> addressPrefix + "." + (addresses.size() + 1));
+        writeHosts();
+        return address;
     }
 
     private static String key(Pod pod) {
@@ -252,9 +278,7 @@ final class StandInKubelet implements AutoCloseable {
         String cluster = name.substring(0, name.lastIndexOf('-'));
         String host =
                 "%s.%s-peers.%s.svc".formatted(name, cluster, pod.getMetadata().getNamespace());
-        String address =
-                addresses.computeIfAbsent(host, h -> addressPrefix + "." + (addresses.size() + 1));
-        writeHosts();
+        String address = address(host);
         List<String> program =
                 programs.apply(pod.getSpec().getContainers().get(0).getImage()).stream()
                         .map(word -> word.replace("HOSTS", hosts().toString()))
@@ -372,5 +396,6 @@ final class StandInKubelet implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         pods.values().forEach(StandInPod::end);
+        services.values().forEach(StandInService::close);
     }
 }

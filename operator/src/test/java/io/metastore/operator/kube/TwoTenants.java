@@ -52,11 +52,14 @@ final class TwoTenants {
                 "blue",
                 "backup: {claimName: backups, continuous: {interval: 1s, verify: {enabled: false}}}");
         await("red", "Ready", "NotAllowed");
-        assertThat(patch("red", "{quota: much, limits: {retention: week}, cluster: {name: other}}"))
+        assertThat(
+                        patch(
+                                "red",
+                                "{quota: much, limits: {retention: week}, cluster: {namespace: other}}"))
                 .contains(
                         "quota must be a size",
                         "retention must be a whole number",
-                        "cluster cannot be changed");
+                        "cluster.namespace cannot be changed");
         lab.await("one member", () -> lab.isSettled(CLUSTER, 1));
         List<String> pods = KubeLab.uids(lab.members(CLUSTER));
 

@@ -51,9 +51,10 @@ final class FakeApiServer implements AutoCloseable {
     private synchronized void handle(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
         byte[] body = exchange.getRequestBody().readAllBytes();
+        boolean dryRun = exchange.getRequestURI().toString().contains("dryRun=");
         ObjectNode answer =
                 switch (exchange.getRequestMethod()) {
-                    case "POST" -> create(path, read(body));
+                    case "POST" -> dryRun ? read(body) : create(path, read(body));
                     case "PATCH" -> patch(path, read(body));
                     case "DELETE" -> objects.remove(path);
                     default -> isObject(path) ? objects.get(path) : list(path);

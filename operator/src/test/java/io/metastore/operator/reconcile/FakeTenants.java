@@ -3,6 +3,7 @@ package io.metastore.operator.reconcile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
+import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.operator.member.MemberAddress;
@@ -28,6 +29,14 @@ final class FakeTenants implements TenantCalls {
     @Override
     public Optional<TenantInfo> get(MemberAddress address, String name) {
         return Optional.ofNullable(register.get(name));
+    }
+
+    @Override
+    public ListTenantsResponse list(MemberAddress address) {
+        return ListTenantsResponse.newBuilder()
+                .addAllTenants(register.values())
+                .setQuotaBytes(1L << 30)
+                .build();
     }
 
     @Override

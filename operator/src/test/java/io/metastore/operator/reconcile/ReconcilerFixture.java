@@ -102,6 +102,20 @@ abstract class ReconcilerFixture {
                                 new ClusterGauges(metrics, clock)));
     }
 
+    TenantReconciler tenantReconciler(TenantKeeper keeper) {
+        var images = new Images("metastore", "1");
+        var events = new Events(client, metrics, clock);
+        var places = new TenantPlaces(client, keeper);
+        return new TenantReconciler(
+                keeper,
+                new CertificateKeeper(client, clock),
+                new TenantExtras(client, images, clock),
+                places,
+                new TenantMoves(client, places, images, events, clock),
+                events,
+                clock);
+    }
+
     @AfterEach
     void stop() {
         reports.stop();

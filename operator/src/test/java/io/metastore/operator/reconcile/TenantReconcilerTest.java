@@ -15,7 +15,6 @@ import io.metastore.operator.api.TenantSpec;
 import io.metastore.operator.api.TenantsSpec;
 import io.metastore.operator.certificate.Authority;
 import io.metastore.operator.certificate.Issued;
-import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.StandIns;
 import io.metastore.operator.manifest.TlsSecrets;
 import java.time.Duration;
@@ -263,12 +262,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     }
 
     private TenantReconciler reconciler() {
-        return new TenantReconciler(
-                new TenantKeeper(client, new MemberConnections(client), tenants),
-                new CertificateKeeper(client, clock),
-                new TenantExtras(client, new Images("metastore", "1"), clock),
-                new Events(client, metrics, clock),
-                clock);
+        return tenantReconciler(new TenantKeeper(client, new MemberConnections(client), tenants));
     }
 
     private String reason(String type) {
