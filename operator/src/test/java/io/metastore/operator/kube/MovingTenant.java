@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
@@ -16,6 +17,7 @@ import io.metastore.operator.api.MetaStorePool;
 import io.metastore.operator.api.MetaStoreTenant;
 import io.metastore.operator.manifest.TlsSecrets;
 import io.metastore.operator.member.ClusterTls;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,16 +125,40 @@ final class MovingTenant implements AutoCloseable {
     }
 
     void awaitJob() throws InterruptedException {
-        lab.await(
-                "the job",
-                () ->
-                        !lab.admin()
-                                .pods()
-                                .inNamespace(KubeLab.NAMESPACE)
-                                .withLabel("app.kubernetes.io/component", "move")
-                                .list()
-                                .getItems()
-                                .isEmpty());
+        lab.await("the job", () -> !jobPods().isEmpty());
+    }
+
+    /** Without an operator, the job cannot get further than that. */
+    void losesItsJobAfterTheCopy() throws Exception {
+        String pod = jobPods().get(0).getMetadata().getName();
+        Path log = lab.directory().resolve("kubelet").resolve(pod + ".log");
+        lab.await("the copy", () -> text(log).contains(" following "));
+        lab.kubectl("delete", "pod", pod);
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException notYet) {
+            return "";
+        }
+    }
+
+    private List<Pod> jobPods() {
+        return lab
+                .admin()
+                .pods()
+                .inNamespace(KubeLab.NAMESPACE)
+                .withLabel("app.kubernetes.io/component", "move")
+                .list()
+                .getItems()
+                .stream()
+                .filter(pod -> List.of("Pending", "Running").contains(pod.getStatus().getPhase()))
+                .toList();
+    }
+
+    String events() throws Exception {
+        return lab.kubectl("get", "events", "-n", TEAM);
     }
 
     void arrivesIn(String cluster) throws Exception {

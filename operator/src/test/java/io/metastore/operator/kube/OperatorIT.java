@@ -856,6 +856,15 @@ final class OperatorIT {
         tenant.isAskedToMove("main-b");
         tenant.awaitJob();
         (second == null ? first : second).kill();
+        tenant.losesItsJobAfterTheCopy();
+        tenant.isAskedToMove("main-a");
+        second = lab.operator(OPERATOR_NAMESPACE, "operator-1", false);
+        tenant.arrivesIn("main-a");
+        assertThat(tenant.events()).contains("MoveFailed", "Undoing");
+
+        tenant.isAskedToMove("main-b");
+        tenant.awaitJob();
+        second.kill();
         second = lab.operator(OPERATOR_NAMESPACE, "operator-1", false);
         tenant.arrivesIn("main-b");
         tenant.isStillBackedUp();
