@@ -114,10 +114,11 @@ public final class MoveJobs {
                         POOL_ANNOTATION,
                         POOL.formatted(
                                 tenant.home(), url(names, tenant.home()), to, url(names, to)));
+        // Half of each page of the copy may be empty.
         long unused =
                 Agents.requestDisk(
                         pod.getSpec().getContainers().get(0),
-                        Agents.snapshotBytesMax(StandIns.of(tenant, null)));
+                        2 * Agents.snapshotBytesMax(StandIns.of(tenant, null)));
         return job;
     }
 
