@@ -174,9 +174,9 @@ class Moves:
                 self.pool.run(*self.pool.moving("acme", "--abort"), code=1)
             self.move()
 
-    def leaderless(self, step: str, cluster: str) -> None:
-        members = self.pool.clusters[cluster]
-        with Step(f"the leader of the {'source' if cluster == self.home else 'target'} is killed after '{step}'") as shown:
+    def leaderless(self, step: str, role: str) -> None:
+        members = self.pool.clusters[self.home if role == "source" else OTHER[self.home]]
+        with Step(f"the leader of the {role} is killed after '{step}'") as shown:
             first = members.leader_first()[0]
             leader = next(member for member in members.members if member.client == first)
             shown.note(f"exit code {self.stopped_after(step, lambda _: leader.kill())}")
@@ -233,8 +233,8 @@ def work(setup: Setup, report: Report) -> None:
             moves.unnoticed(20 if LONG else 2)
             for step in STEPS if LONG else []:
                 moves.killed(step, abort=False)
-                for cluster in pool.clusters:
-                    moves.leaderless(step, cluster)
+                for role in "source", "target":
+                    moves.leaderless(step, role)
             for step in list(STEPS)[:4] if LONG else ["yielded"]:
                 moves.killed(step, abort=True)
             if LONG:
