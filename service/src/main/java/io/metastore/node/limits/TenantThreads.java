@@ -48,7 +48,7 @@ public final class TenantThreads implements NodeExecutors {
         workers =
                 new Lane(
                         node.workers(),
-                        readBytes::waitNanos,
+                        this::briefDebtNanos,
                         () -> {
                             counts.refused();
                             throw EtcdError.TENANT_SHARE.exception();
@@ -56,7 +56,7 @@ public final class TenantThreads implements NodeExecutors {
         browsing =
                 new Lane(
                         node.browsing(),
-                        readBytes::waitNanos,
+                        this::briefDebtNanos,
                         () -> {
                             counts.refused();
                             throw new RejectedExecutionException(
@@ -67,6 +67,12 @@ public final class TenantThreads implements NodeExecutors {
         replays = new Lane(node.replays());
         indexing = new Lane(node.indexing());
         defragmentation = new Lane(node.defragmentation());
+    }
+
+    /** A longer debt has new reads refused. It must not hold up those of the administrator. */
+    private long briefDebtNanos() {
+        long nanos = readBytes.waitNanos();
+        return TimeUnit.NANOSECONDS.toMillis(nanos) > TenantPacing.WAIT_MILLIS_MAX ? 0 : nanos;
     }
 
     /** What the tenant's responses are charged to. */

@@ -74,6 +74,15 @@ class TenantThreadsTest {
     }
 
     @Test
+    void a_debt_of_hours_holds_up_no_read_that_has_been_admitted() {
+        threads.readBytes().take(10_000_000, 1_000);
+
+        threads.workers().execute(lasting(0));
+
+        assertThat(beginMillis).containsExactly(0L);
+    }
+
+    @Test
     void too_many_waiting_reads_are_refused() {
         threads.workers().execute(lasting(1_500));
         for (int read = 0; read < TenantThreads.WAITING_MAX; read++) {
