@@ -31,7 +31,7 @@ final class MovingTenants {
 
     private static final String HELD = MovingTenants.class.getName();
 
-    private final Map<Tenant, Set<CompletableFuture<Void>>> held = new ConcurrentHashMap<>();
+    private final Map<Tenant, Set<Runnable>> held = new ConcurrentHashMap<>();
 
     static boolean serves(Tenant tenant) {
         TenantPlace place = tenant.record().getPlace();
@@ -64,9 +64,10 @@ final class MovingTenants {
         }
         routing.put(HELD, true).request().pause();
         Context context = routing.vertx().getOrCreateContext();
-        Set<CompletableFuture<Void>> waiting =
+        Set<Runnable> waiting =
                 held.computeIfAbsent(tenant, first -> ConcurrentHashMap.newKeySet());
-        var wake = new CompletableFuture<Void>();
+        var woken = new CompletableFuture<Void>();
+        Runnable wake = () -> woken.complete(null);
         Handler<Void> resume =
                 now -> {
                     waiting.remove(wake);
@@ -75,12 +76,12 @@ final class MovingTenants {
                         again.run();
                     }
                 };
-        var unused = wake.thenRun(() -> context.runOnContext(resume));
+        var unused = woken.thenRun(() -> context.runOnContext(resume));
         waiting.add(wake);
 
-        routing.vertx().setTimer(HOLD_MILLIS_MAX, timer -> wake.complete(null));
+        routing.vertx().setTimer(HOLD_MILLIS_MAX, timer -> wake.run());
         if (tenant.record().getPlace() != TenantPlace.ARRIVING || !stays.getAsBoolean()) {
-            wake.complete(null);
+            wake.run();
             release(tenant);
         }
         return true;
@@ -94,9 +95,9 @@ final class MovingTenants {
 
     /** The tenant has another place, or has been removed. */
     void release(Tenant tenant) {
-        Set<CompletableFuture<Void>> waiting = held.remove(tenant);
+        Set<Runnable> waiting = held.remove(tenant);
         if (waiting != null) {
-            waiting.forEach(wake -> wake.complete(null));
+            waiting.forEach(Runnable::run);
         }
     }
 }
