@@ -10,9 +10,12 @@ import io.metastore.message.MessageWork;
 import io.metastore.node.SoloMember;
 import io.metastore.node.kv.AmpleMemory;
 import io.metastore.rest.RestRoutes;
+import io.metastore.rest.routing.Endpoint;
 import io.metastore.rest.routing.RestSettings;
+import io.metastore.rest.routing.Route;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -83,5 +86,19 @@ final class RestObserversTest {
         } finally {
             log.removeHandler(handler);
         }
+    }
+
+    @Test
+    void the_routes_of_all_tenants_are_counted_together() {
+        Scrape scrape = new Scrape();
+        var metrics = new HttpMetrics(scrape.registry());
+        for (String tenant : List.of("acme", "globex")) {
+            Endpoint own = call -> CompletableFuture.failedStage(new IllegalStateException(tenant));
+            metrics.ended(Route.get("/kv/{key}", own), 200);
+        }
+        assertThat(scrape.samples())
+                .containsEntry(
+                        "metastore_http_requests_total{method=\"GET\",route=\"/kv/{key}\",status=\"200\"}",
+                        2.0);
     }
 }

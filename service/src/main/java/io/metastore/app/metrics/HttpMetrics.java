@@ -15,7 +15,18 @@ import java.util.concurrent.atomic.LongAdder;
  * request on. Any thread.
  */
 public final class HttpMetrics implements RequestObserver {
-    private record Answer(Route route, int status) {}
+    /** Each tenant has routes of its own, which share their series. */
+    private record Labels(String method, String template) {
+        Labels(Route route) {
+            this(route.method().name(), route.template());
+        }
+
+        String[] pairs() {
+            return new String[] {"method", method, "route", template};
+        }
+    }
+
+    private record Answer(Labels route, int status) {}
 
     private record Served(LongAdder inProgress, DurationHistogram durations) {}
 
@@ -23,7 +34,7 @@ public final class HttpMetrics implements RequestObserver {
     private final Meters meters;
 
     // As many as there are routes, and for each as many as it has statuses.
-    private final Map<Route, Served> routes = new ConcurrentHashMap<>();
+    private final Map<Labels, Served> routes = new ConcurrentHashMap<>();
     private final Map<Answer, LongAdder> answers = new ConcurrentHashMap<>();
 
     public HttpMetrics(MeterRegistry registry) {
@@ -44,20 +55,21 @@ public final class HttpMetrics implements RequestObserver {
     @Override
     public void ended(Route route, int status) {
         served(route).inProgress().decrement();
-        answers.computeIfAbsent(new Answer(route, status), this::registered).increment();
+        answers.computeIfAbsent(new Answer(new Labels(route), status), this::registered)
+                .increment();
     }
 
     private Served served(Route route) {
-        return routes.computeIfAbsent(route, this::registered);
+        return routes.computeIfAbsent(new Labels(route), this::registered);
     }
 
-    private Served registered(Route route) {
+    private Served registered(Labels route) {
         LongAdder inProgress = new LongAdder();
         meters.gauge(
                 "metastore_http_requests_in_progress",
                 "Number of requests to the REST interface that are being answered.",
                 inProgress::sum,
-                labels(route));
+                route.pairs());
         return new Served(
                 inProgress,
                 new DurationHistogram(
@@ -65,26 +77,22 @@ public final class HttpMetrics implements RequestObserver {
                         "metastore_http_request_duration_seconds",
                         "Duration of requests to the REST interface until their answer begins.",
                         Buckets.CALLS,
-                        labels(route)));
+                        route.pairs()));
     }
 
     private LongAdder registered(Answer answer) {
         LongAdder count = new LongAdder();
-        Route route = answer.route();
+        Labels route = answer.route();
         meters.counter(
                 "metastore_http_requests_total",
                 "Number of completed requests to the REST interface by status.",
                 count::sum,
                 "method",
-                route.method().name(),
+                route.method(),
                 "route",
                 route.template(),
                 "status",
                 Integer.toString(answer.status()));
         return count;
-    }
-
-    private static String[] labels(Route route) {
-        return new String[] {"method", route.method().name(), "route", route.template()};
     }
 }
