@@ -34,7 +34,7 @@ class Scale:
     moves: int = 6
     warm_seconds: float = 30
     turn_seconds: float = 6
-    turns: int = 3
+    turns: int = 6
 
 
 def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[str], scale: Scale) -> None:
@@ -91,10 +91,11 @@ def limited(members: Sequence[Member]) -> Iterator[None]:
 
 def scaling(pool: Pool, scale: Scale) -> None:
     for name, cluster in ("both", "a"), ("near", "a"), ("far", "b"):
-        pool.add(name, "--cluster", cluster, "--writes-per-second", 10**6, "--write-bytes-per-second", "1GiB", "--quota", "900MiB")
+        pool.add(name, "--cluster", cluster, "--writes-per-second", 10**6, "--write-bytes-per-second", "1GiB", "--quota", "900MiB",
+                 "--scan-percent", 100)
 
     def rate(second: str, seconds: float) -> float:
-        with writing(pool, "both", seconds, "-compact", "2s") as (one, _), writing(pool, second, seconds, "-compact", "2s") as (other, _):
+        with writing(pool, "both", seconds) as (one, _), writing(pool, second, seconds) as (other, _):
             return float(one()["perSecond"] + other()["perSecond"])
 
     for _ in range(2):

@@ -78,7 +78,7 @@ def measure(setup: Setup, report: Report, products: Sequence[str], parts: set[st
         for _ in range(setup.timing.repeats - 1):
             in_turn(setup, report, products, [("start", partial(start, parts=new)), *writes(setup, "", new)])
     if "tls" in parts:
-        steps = writes(setup, "tls-", {"warm"})
+        steps = writes(setup, "tls-", {"warm", "p99"})
         in_turn(setup, report, products, [("start", partial(start, parts=set())), *steps], tls=True)
 
 
