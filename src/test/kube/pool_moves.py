@@ -186,7 +186,7 @@ class Moves:
 
     def mistakes(self) -> None:
         pool, target = self.pool, OTHER[self.home]
-        with Step("a move with too little room, or with an address command that hangs, leaves the tenant where it is"):
+        with Step("a move with too little disk or quota, or with an address command that hangs, leaves the tenant where it is"):
             small, plain = pool.directory / "small", pool.directory / "plain.yaml"
             small.mkdir()
             output(["mount", "-t", "tmpfs", "-o", "size=64k", "tmpfs", small])
@@ -195,6 +195,9 @@ class Moves:
             finally:
                 output(["umount", small])
             expect("the refusal names the flag", "--work-dir has room for" in said, True)
+            pool.add("filler", "--cluster", target, "--quota", "2GiB", "--overcommit")
+            expect("the refusal names the way out", "--overcommit" in pool.run(*pool.moving("acme", "--to", target), code=1), True)
+            pool.run("tenant", "remove", "filler", "--yes")
             plain.write_text(json.dumps({"clusters": json.loads(pool.file.read_text())["clusters"], "address": pool.haproxy.client}))
             said = pool.run(*pool.moving("acme", "--to", target, "--pool", plain, "--address-command", "sleep 600",
                                          "--address-timeout", "1s"), code=1)

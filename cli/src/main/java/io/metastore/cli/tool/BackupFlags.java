@@ -30,7 +30,7 @@ public final class BackupFlags {
     public static final Flag WORK_DIR =
             Flag.text(
                     "work-dir",
-                    "Directory for temporary files. They are as large as the store, and not encrypted (default: TMPDIR or /tmp).");
+                    "Directory for temporary files. They may be twice as large as the store, and are not encrypted (default: TMPDIR or /tmp).");
 
     public static final Flag TIMELINE =
             Flag.integer(

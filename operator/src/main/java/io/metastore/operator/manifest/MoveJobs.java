@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.metastore.api.TenantFacts;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.MetaStoreTenant;
 import io.metastore.operator.manifest.ToolJobs.Mount;
@@ -114,11 +115,11 @@ public final class MoveJobs {
                         POOL_ANNOTATION,
                         POOL.formatted(
                                 tenant.home(), url(names, tenant.home()), to, url(names, to)));
-        // Half of each page of the copy may be empty.
+
         long unused =
                 Agents.requestDisk(
                         pod.getSpec().getContainers().get(0),
-                        2 * Agents.snapshotBytesMax(StandIns.of(tenant, null)));
+                        TenantFacts.moveBytes(Agents.snapshotBytesMax(StandIns.of(tenant, null))));
         return job;
     }
 

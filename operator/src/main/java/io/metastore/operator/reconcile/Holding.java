@@ -1,5 +1,6 @@
 package io.metastore.operator.reconcile;
 
+import io.metastore.api.TenantFacts;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.operator.api.MetaStoreCluster;
@@ -37,13 +38,11 @@ record Holding(String name, Optional<MetaStoreCluster> cluster, Optional<Link> l
     }
 
     boolean isPrimary() {
-        return info().filter(info -> info.getMode().equals("primary")).isPresent();
+        return info().filter(TenantFacts::isPrimary).isPresent();
     }
 
-    /** Whether its data counts, and is no copy and no remainder. */
     boolean hasTheData() {
-        return is(TenantPlace.HERE, TenantPlace.LEAVING)
-                || (is(TenantPlace.ARRIVING) && isPrimary());
+        return info().filter(TenantFacts::hasTheData).isPresent();
     }
 
     /** Whether it comes from a move that began at the source, and that was not undone there. */

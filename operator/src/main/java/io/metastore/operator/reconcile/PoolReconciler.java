@@ -19,10 +19,9 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
 import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
-import io.metastore.api.TenantNames;
+import io.metastore.api.TenantFacts;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
-import io.metastore.api.tenant.TenantPlace;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.MetaStorePool;
 import io.metastore.operator.api.PoolStatus;
@@ -234,25 +233,10 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
         }
     }
 
-    private static List<TenantInfo> tenants(ListTenantsResponse listing) {
-        return listing.getTenantsList().stream()
-                .filter(
-                        tenant ->
-                                tenant.getPlace() != TenantPlace.GONE
-                                        && !tenant.getName().endsWith(TenantNames.RESTORE))
-                .toList();
-    }
-
     private static PoolStatus.Cluster usage(String name, ListTenantsResponse listing) {
-        List<TenantInfo> tenants = tenants(listing);
-        long promised =
-                tenants.stream()
-                        .mapToLong(tenant -> tenant.getSettings().getLimits().getQuotaBytes())
-                        .sum();
+        long free = listing.getQuotaBytes() - TenantFacts.promisedBytes(listing);
         return new PoolStatus.Cluster(
-                name,
-                tenants.size(),
-                TenantPass.size(Math.max(0, listing.getQuotaBytes() - promised)));
+                name, TenantFacts.residents(listing).size(), TenantPass.size(Math.max(0, free)));
     }
 
     private void retire(
@@ -269,7 +253,10 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
                             .formatted(name));
         }
         List<String> tenants =
-                tenants(listing.get()).stream().map(TenantInfo::getName).limit(NAMES_MAX).toList();
+                TenantFacts.residents(listing.get()).stream()
+                        .map(TenantInfo::getName)
+                        .limit(NAMES_MAX)
+                        .toList();
         if (!tenants.isEmpty()) {
             throw new TenantObstacle(
                     "HasTenants",

@@ -3,6 +3,7 @@ package io.metastore.operator.reconcile;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.metastore.api.TenantFacts;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLimits;
@@ -228,7 +229,7 @@ public class TenantKeeper {
     /** Uses the secret as a client does. */
     void check(Link link, Secret secret, TenantAddress address) {
         TenantInfo info = link.info().orElseThrow();
-        if (!info.getMode().equals("primary")) {
+        if (!TenantFacts.isPrimary(info)) {
             throw new TenantObstacle(
                     "Standby",
                     "the tenant is a standby; switch to it or promote it with metastore standby and --tenant "

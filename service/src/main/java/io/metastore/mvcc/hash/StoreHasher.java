@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  * interrupted, the methods throw a {@link java.util.concurrent.CancellationException}.
  */
 public final class StoreHasher {
+    /** A compaction reads up to so many bytes of the earlier history for its hash. */
+    public static final long COMPACTION_BYTES_MAX = HistorySample.BYTES_MAX;
+
     private final Engine engine;
     private final long sampleBytesMax;
     private final CompactionHashes compactions = new CompactionHashes();

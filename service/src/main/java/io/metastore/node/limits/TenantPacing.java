@@ -34,6 +34,7 @@ import io.metastore.api.tenant.TenantLimits;
 import io.metastore.engine.Engine;
 import io.metastore.engine.LongScanException;
 import io.metastore.engine.Snapshot;
+import io.metastore.mvcc.hash.StoreHasher;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Pacing;
 import io.metastore.node.access.RequestKind;
@@ -58,9 +59,6 @@ public final class TenantPacing implements Pacing {
 
     /** Ranges may cover this many keys for each write that the tenant may make. */
     static final int KEYS_PER_WRITE_RATE = 10;
-
-    /** A compaction reads up to so many bytes of the history for its hash. */
-    private static final long COMPACTION_BYTES_MAX = 8 << 20;
 
     /** So many keys are counted on the event loop. */
     private static final int BRIEF_KEYS_MAX = 256;
@@ -181,7 +179,7 @@ public final class TenantPacing implements Pacing {
             counts.writes.increment();
             return paced(
                     compactions,
-                    Math.min(engine.sizeBytes(), COMPACTION_BYTES_MAX),
+                    Math.min(engine.sizeBytes(), StoreHasher.COMPACTION_BYTES_MAX),
                     now.getReadBytesPerSecond(),
                     caller,
                     () -> write(request, now, caller, operation));

@@ -1,6 +1,6 @@
 package io.metastore.cli.tool.pool;
 
-import io.metastore.api.TenantNames;
+import io.metastore.api.TenantFacts;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantPlace;
@@ -26,13 +26,11 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
         }
 
         public boolean isPrimary() {
-            return tenant.getMode().equals("primary");
+            return TenantFacts.isPrimary(tenant);
         }
 
-        /** Whether its data counts, and is no copy and no remainder. */
         public boolean hasTheData() {
-            return is(TenantPlace.HERE, TenantPlace.LEAVING)
-                    || (is(TenantPlace.ARRIVING) && isPrimary());
+            return TenantFacts.hasTheData(tenant);
         }
     }
 
@@ -129,24 +127,13 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
                 .toList();
     }
 
-    /** The sum of the quotas that a cluster has given away. */
-    public static long promisedBytes(ListTenantsResponse listing) {
-        return listing.getTenantsList().stream()
-                .filter(
-                        tenant ->
-                                tenant.getPlace() != TenantPlace.GONE
-                                        && !tenant.getName().endsWith(TenantNames.RESTORE))
-                .mapToLong(tenant -> tenant.getSettings().getLimits().getQuotaBytes())
-                .sum();
-    }
-
     /** The cluster with most free quota; of equal ones, the first. */
     public String emptiest() {
         return listings.entrySet().stream()
                 .min(
                         Comparator.comparingLong(
                                 cluster ->
-                                        promisedBytes(cluster.getValue())
+                                        TenantFacts.promisedBytes(cluster.getValue())
                                                 - cluster.getValue().getQuotaBytes()))
                 .orElseThrow(() -> new ToolFailure(String.join("; ", silences())))
                 .getKey();

@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.tenant;
 
+import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantLimit;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantPlace;
@@ -72,7 +73,7 @@ final class PoolListing {
                                         new ClusterJson(
                                                 name,
                                                 listing.getQuotaBytes(),
-                                                Survey.promisedBytes(listing),
+                                                TenantFacts.promisedBytes(listing),
                                                 listing.getTenantsList().stream()
                                                         .sorted(order)
                                                         .map(TenantJson::of)
@@ -104,7 +105,8 @@ final class PoolListing {
                                     ByteSize.text(
                                             all.stream().mapToLong(TenantInfo::getSizeBytes).sum()),
                                     TenantText.limit(
-                                            TenantLimit.QUOTA_BYTES, Survey.promisedBytes(listing)),
+                                            TenantLimit.QUOTA_BYTES,
+                                            TenantFacts.promisedBytes(listing)),
                                     TenantText.limit(
                                             TenantLimit.QUOTA_BYTES, listing.getQuotaBytes()),
                                     TenantText.rate(

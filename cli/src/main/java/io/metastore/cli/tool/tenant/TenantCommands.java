@@ -282,7 +282,7 @@ public final class TenantCommands {
     }
 
     /** The member names the fields of the request. */
-    private static String inFlags(String reason) {
+    public static String inFlags(String reason) {
         return reason.replaceFirst("^metastore: ", "")
                 .replaceFirst("^hosts:", "--host:")
                 .replaceFirst("^authorities:", "--authority:")

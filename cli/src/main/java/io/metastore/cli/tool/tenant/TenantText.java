@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.tenant;
 
+import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantLimit;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLoad;
@@ -68,7 +69,7 @@ public final class TenantText {
 
     private static String condition(TenantInfo tenant) {
         List<String> states = new ArrayList<>(tenant.getAlarmsList());
-        if (!tenant.getMode().equals("primary")) {
+        if (!TenantFacts.isPrimary(tenant)) {
             states.add(tenant.getMode());
         }
         if (tenant.getSettings().getHosts().getValuesCount() > 0

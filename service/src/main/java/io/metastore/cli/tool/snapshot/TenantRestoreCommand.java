@@ -2,6 +2,7 @@ package io.metastore.cli.tool.snapshot;
 
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
+import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantNames;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.tenant.BeginTenantRestoreRequest;
@@ -104,7 +105,7 @@ public final class TenantRestoreCommand {
 
     private int run() {
         TenantInfo tenant = TenantCommands.get(call).getTenant();
-        if (!tenant.getMode().equals("primary")) {
+        if (!TenantFacts.isPrimary(tenant)) {
             throw new ToolFailure("%s is a standby; promote it first".formatted(name));
         }
         try (WorkDirectory work = WorkOption.open(flags);

@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.standby;
 
+import io.metastore.api.TenantFacts;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
@@ -198,14 +199,13 @@ Exits with 1 if the tenant is served where it was, and with 3 if its clients may
         }
     }
 
-    /** Half of each page of a snapshot may be empty. */
     private static void requireRoom(Path work, TenantInfo tenant) throws IOException {
         long free = Files.getFileStore(work).getUsableSpace();
-        if (free < 2 * tenant.getSizeBytes()) {
+        long needed = TenantFacts.moveBytes(tenant.getSizeBytes());
+        if (free < needed) {
             throw new ToolFailure(
                     "--work-dir has room for %s, but the copy may need %s; free that disk, or name another one"
-                            .formatted(
-                                    ByteSize.text(free), ByteSize.text(2 * tenant.getSizeBytes())));
+                            .formatted(ByteSize.text(free), ByteSize.text(needed)));
         }
     }
 
@@ -230,8 +230,7 @@ Exits with 1 if the tenant is served where it was, and with 3 if its clients may
         String obstacle =
                 hosts(tenant).isEmpty()
                         ? "it has no host name, so its clients could not follow. Give it one with metastore tenant set --host"
-                        : !tenant.getMode().equals("primary")
-                                        || tenant.getPlace() != TenantPlace.HERE
+                        : !TenantFacts.isPrimary(tenant) || tenant.getPlace() != TenantPlace.HERE
                                 ? "it is a standby, or an earlier move must be undone with --abort"
                                 : tenant.getAlarmsCount() > 0
                                         ? "it has the alarm %s. Raise its quota, or compact it"
@@ -240,7 +239,11 @@ Exits with 1 if the tenant is served where it was, and with 3 if its clients may
         if (!obstacle.isEmpty()) {
             throw new ToolFailure("cannot move %s: %s".formatted(name, obstacle));
         }
-        target.add(tenant, source.cluster, flags.isOn("overcommit"));
+        try {
+            target.add(tenant, source.cluster, flags.isOn("overcommit"));
+        } catch (ExplainedFailure e) {
+            throw new ToolFailure(TenantCommands.inFlags(String.valueOf(e.getMessage())), e);
+        }
         console.err()
                 .printf(
                         "Copying %s from %s to %s: %s.%n",

@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.standby;
 
+import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantNames;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.flags.Arguments;
@@ -70,7 +71,7 @@ record Sites(Site source, Site target, ConnectionOptions from, ConnectionOptions
 
     private static List<String> names(Site cluster, boolean primaries) {
         return cluster.tenants(true).stream()
-                .filter(tenant -> tenant.getMode().equals("primary") == primaries)
+                .filter(tenant -> TenantFacts.isPrimary(tenant) == primaries)
                 .map(TenantInfo::getName)
                 .toList();
     }
