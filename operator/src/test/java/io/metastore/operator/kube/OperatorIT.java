@@ -876,7 +876,7 @@ final class OperatorIT {
     @Test
     @Order(30)
     void an_operator_for_one_namespace_begins_a_cluster_of_three_with_a_backup() throws Exception {
-        second.kill();
+        assertThat(second.terminate()).as("the leading replica ends on SIGTERM").isTrue();
         lab.applyOverlay("one-namespace");
         second = lab.operator(NAMESPACE, "alone", true);
         lab.applyFile("restored-cluster.yaml");

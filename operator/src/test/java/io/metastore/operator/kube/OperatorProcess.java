@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -138,16 +139,23 @@ final class OperatorProcess implements AutoCloseable {
 
     /** As a crash does, but for good. */
     void kill() {
-        Process last;
-        synchronized (this) {
-            killed = true;
-            last = process.destroyForcibly();
-        }
         try {
-            last.waitFor();
+            last().destroyForcibly().waitFor();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Sends SIGTERM, and tells whether it has ended before Kubernetes would kill it. */
+    boolean terminate() throws InterruptedException {
+        Process last = last();
+        last.destroy();
+        return last.waitFor(30, TimeUnit.SECONDS);
+    }
+
+    private synchronized Process last() {
+        killed = true;
+        return process;
     }
 
     @Override

@@ -4,14 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 final class ElectionTest {
     @Test
     void who_loses_the_lease_ends() {
-        LeaderElectionConfiguration election = new Election().election(new Named("pod-1"));
+        var ended = new AtomicBoolean();
+        LeaderElectionConfiguration election =
+                Election.election(new Named("pod-1"), () -> ended.set(true));
 
-        assertThat(election.isExitOnStopLeading()).isTrue();
+        election.getLeaderCallbacks().orElseThrow().onStopLeading();
+
+        assertThat(ended).isTrue();
         assertThat(election.getLeaseName()).isEqualTo("a-lease");
         assertThat(election.getIdentity()).contains("pod-1");
     }
