@@ -132,6 +132,11 @@ final class Start {
     private static Decision quorumLost(ObservedState state) {
         String silent = ordinals(state, pod -> pod.answer().isEmpty() && !pod.recovering());
         String waiting = ordinals(state, Pod::recovering);
+        if (silent.isEmpty() && waiting.isEmpty() && !state.pods().isEmpty()) {
+            return new Wait(
+                    Reason.QuorumLost,
+                    "the members have no majority, although their pods respond. If that lasts, see their logs, their load and the network between them");
+        }
         return new Wait(
                 Reason.QuorumLost,
                 ("the members have no majority; %sunresponsive"

@@ -214,6 +214,14 @@ final class PlannerTest {
     }
 
     @Test
+    void nobody_is_told_to_restore_pods_that_respond() {
+        Scene scene = Scene.settled(3).withoutQuorum();
+
+        assertThat(waits(scene)).isEqualTo(Reason.QuorumLost);
+        assertThat(scene.next().text()).contains("network").doesNotContain("restore");
+    }
+
+    @Test
     void a_member_that_waits_for_a_majority_is_not_called_unresponsive() {
         Scene scene = Scene.settled(3).recovering(0).down(1).down(2).withoutQuorum();
 
