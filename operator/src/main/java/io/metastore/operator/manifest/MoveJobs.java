@@ -35,13 +35,6 @@ public final class MoveJobs {
                 endpoints: %s
             """;
 
-    /**
-     * The operator moves the address. When it goes back, the copy remains for a moment, so that no
-     * client meets a cluster without the tenant.
-     */
-    private static final String ADDRESS =
-            "--address-command=test $METASTORE_CLUSTER = %s || sleep 3";
-
     /** The first call also loads the program, which takes long on a busy node. */
     private static final List<String> PATIENCE =
             List.of("--dial-timeout=15s", "--command-timeout=15s");
@@ -76,7 +69,7 @@ public final class MoveJobs {
                                 "move",
                                 tenant.nameInCluster(),
                                 "--pool=" + DIRECTORY + "/" + FILE,
-                                ADDRESS.formatted(to),
+                                "--await-address",
                                 Agents.WORK_DIRECTORY));
         args.addAll(
                 switch (action) {

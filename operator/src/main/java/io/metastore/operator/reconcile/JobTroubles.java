@@ -15,6 +15,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +25,7 @@ import java.util.stream.Stream;
 final class JobTroubles {
     private static final String JOB_LABEL = "batch.kubernetes.io/job-name";
     private static final int MESSAGE_LENGTH_MAX = 500;
+    private static final Pattern ERROR = Pattern.compile("(?m)^metastore: (?!warning)");
 
     private final KubernetesClient client;
 
@@ -49,9 +53,10 @@ final class JobTroubles {
             return obstacle(pod).map(JobTroubles::start);
         }
         return printed(
-                pod.getStatus().getContainerStatuses().stream()
-                        .map(ContainerStatus::getLastState)
-                        .filter(Objects::nonNull));
+                        pod.getStatus().getContainerStatuses().stream()
+                                .map(ContainerStatus::getLastState)
+                                .filter(Objects::nonNull))
+                .map(JobTroubles::end);
     }
 
     private Optional<String> obstacle(Pod pod) {
@@ -70,9 +75,19 @@ final class JobTroubles {
 
     /** The last lines that a pod of a failed job has printed, or else what Kubernetes says. */
     String lastWords(Job job) {
+        return words(job, JobTroubles::end);
+    }
+
+    /** The same from the first error on, for a command that goes on after it. */
+    String firstError(Job job) {
+        return words(job, JobTroubles::fromError);
+    }
+
+    private String words(Job job, UnaryOperator<String> part) {
         Stream<String> said =
                 job.getStatus().getConditions().stream().map(JobCondition::getMessage);
         return printed(pods(job).stream().flatMap(JobTroubles::states))
+                .map(part)
                 .orElseGet(
                         () ->
                                 firstText(said).map(text -> text + "; ").orElse("")
@@ -82,12 +97,11 @@ final class JobTroubles {
 
     private static Optional<String> printed(Stream<ContainerState> states) {
         return firstText(
-                        states.map(ContainerState::getTerminated)
-                                .filter(Objects::nonNull)
-                                .map(ContainerStateTerminated::getMessage)
-                                .filter(Objects::nonNull)
-                                .map(JobTroubles::withoutJavaOptions))
-                .map(m -> m.substring(Math.max(0, m.length() - MESSAGE_LENGTH_MAX)));
+                states.map(ContainerState::getTerminated)
+                        .filter(Objects::nonNull)
+                        .map(ContainerStateTerminated::getMessage)
+                        .filter(Objects::nonNull)
+                        .map(JobTroubles::withoutJavaOptions));
     }
 
     /** Java prints the options from its variables, which can contain passwords. */
@@ -142,5 +156,16 @@ final class JobTroubles {
 
     private static String start(String text) {
         return text.substring(0, Math.min(text.length(), MESSAGE_LENGTH_MAX));
+    }
+
+    /** Whole lines, unless the last one is too long. */
+    private static String end(String text) {
+        int from = Math.max(0, text.length() - MESSAGE_LENGTH_MAX);
+        return from == 0 ? text : text.substring(Math.max(from, text.indexOf('\n', from - 1) + 1));
+    }
+
+    static String fromError(String text) {
+        Matcher error = ERROR.matcher(text);
+        return error.find() ? start(text.substring(error.end())) : end(text);
     }
 }

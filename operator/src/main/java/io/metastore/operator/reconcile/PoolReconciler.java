@@ -123,7 +123,7 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
                                 : Finding.lacks(
                                         TenantPass.READY,
                                         "ClusterUnavailable",
-                                        "no response from %s; see kubectl get msc"
+                                        "no response from %s; see the condition Applied, and kubectl get msc"
                                                 .formatted(String.join(", ", silent))),
                         obstacles.isEmpty()
                                 ? Finding.holds(
@@ -260,7 +260,7 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
         if (!tenants.isEmpty()) {
             throw new TenantObstacle(
                     "HasTenants",
-                    "the cluster %s stays, because it has tenants such as %s; move them, or delete them with whenDeleted: Delete"
+                    "the cluster %s stays, because it has tenants such as %s; move them, or delete them with whenDeleted: Delete. For one that was deleted with Retain, create its resource again first"
                             .formatted(name, String.join(", ", tenants)));
         }
         client.resource(cluster).delete();

@@ -261,7 +261,7 @@ public class TenantMoves {
                         .formatted(
                                 move.target().name(),
                                 JobState.of(job) == JobState.FAILED
-                                        ? troubles.lastWords(job)
+                                        ? troubles.firstError(job)
                                         : "it has been undone; see the events"));
     }
 
@@ -279,7 +279,7 @@ public class TenantMoves {
                                 events.tell(
                                         move.tenant(),
                                         "MoveFailed",
-                                        troubles.lastWords(job),
+                                        troubles.firstError(job),
                                         true));
         deleteJob(move);
         client.resource(MoveJobs.of(move.tenant(), cluster, images.pinnedTo(image), action))

@@ -134,6 +134,8 @@ final class StandInPod {
         container.getArgs().forEach(arg -> command.add(resolve(arg, env)));
         ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("AWS_EC2_METADATA_DISABLED", "true");
+        // An image need not have a shell or any other program.
+        builder.environment().put("PATH", "/none");
         builder.environment().putAll(env);
         builder.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));

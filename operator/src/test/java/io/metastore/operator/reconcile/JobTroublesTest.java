@@ -60,6 +60,21 @@ final class JobTroublesTest extends ReconcilerFixture {
         assertThat(cluster.getStatus().step()).contains("no such object").doesNotContain("hush");
     }
 
+    @Test
+    void a_long_output_is_shown_from_its_first_error_or_from_the_start_of_a_line() {
+        String progress = "loaded 1 MB of 900 MB\n".repeat(40);
+        String failure = "the move has failed: no room\nmetastore: cannot undo the move";
+
+        assertThat(
+                        JobTroubles.fromError(
+                                progress + "metastore: warning: slow\nmetastore: " + failure))
+                .isEqualTo(failure);
+        assertThat(JobTroubles.fromError(progress + "killed"))
+                .startsWith("loaded 1 MB")
+                .endsWith("killed")
+                .hasSizeLessThanOrEqualTo(500);
+    }
+
     private Job beginRestore() {
         specify("{replicas: 1, restore: {claimName: backups, file: monday.db}}");
         reconcile();

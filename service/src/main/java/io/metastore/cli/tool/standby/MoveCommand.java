@@ -50,6 +50,12 @@ public final class MoveCommand {
     private static final long SPOOL_BYTES = 8L << 30;
     private static final long POLL_MILLIS = 50;
 
+    /**
+     * For another program to set an address back, before a client meets a cluster without the
+     * tenant.
+     */
+    private static final long AWAIT_BACK_MILLIS = 3000;
+
     private final Invocation call;
     private final Arguments flags;
     private final Console console;
@@ -95,6 +101,9 @@ Exits with 1 if the tenant is served where it was, and with 3 if its clients may
                         Flag.bool(
                                 "skip-hash-check",
                                 "Do not compare all data before the address moves."),
+                        Flag.bool(
+                                "await-address",
+                                "Another program moves the address when the target is arriving; only wait for that."),
                         Flag.duration(
                                 "timeout", "30s", "Undo the move if requests wait for longer."),
                         Flag.duration(
@@ -116,9 +125,9 @@ Exits with 1 if the tenant is served where it was, and with 3 if its clients may
                     "--to is missing; name one of "
                             + String.join(", ", pool.file().clusters().keySet()));
         }
-        if (!addresses.areManaged()) {
+        if (!addresses.areManaged() && !flags.isOn("await-address")) {
             throw new ToolUsageException(
-                    "nothing would move the address; give the pool a section haproxy, or use --address-command");
+                    "nothing would move the address; give the pool a section haproxy, or use --address-command or --await-address");
         }
         return flags.isOn("abort")
                 ? abort()
@@ -383,6 +392,9 @@ Exits with 1 if the tenant is served where it was, and with 3 if its clients may
             // Another generation stops a running move, and outranks a copy that does not respond.
             TenantInfo back = source.persist(() -> takeBack(source, copies));
             pointBack(hosts(back), source.cluster, copies);
+            if (flags.isOn("await-address")) {
+                source.pause(AWAIT_BACK_MILLIS);
+            }
             for (Claim copy : copies) {
                 try (var target = new TenantAt(pool, copy.cluster(), name)) {
                     target.discard(target.persist(target::read));

@@ -130,6 +130,10 @@ final class TenantAt implements AutoCloseable {
         }
     }
 
+    void pause(long millis) {
+        site.host().sleep(millis);
+    }
+
     @Override
     public void close() {
         site.close();
