@@ -234,7 +234,7 @@ public final class Member implements AutoCloseable {
     }
 
     /** A client of the tenant "default" that has not signed in. */
-    Client administrator() {
+    public Client administrator() {
         return administrator;
     }
 

@@ -107,7 +107,8 @@ final class RaftKvIT {
             try {
                 if (member.client().leaderId() == member.client().memberId()) {
                     var request = MoveLeaderRequest.newBuilder().setTargetID(id).build();
-                    assertThat(member.client().maintenance().moveLeader(request)).isNotNull();
+                    assertThat(member.administrator().maintenance().moveLeader(request))
+                            .isNotNull();
                 }
             } catch (StatusRuntimeException e) {
                 // The next attempt looks at the cluster again.

@@ -7,6 +7,7 @@ import io.metastore.client.Mutex;
 import io.metastore.client.Session;
 import io.metastore.client.SessionEndedException;
 import io.metastore.client.SessionOptions;
+import io.metastore.client.kv.MetaStoreException;
 import io.metastore.client.kv.Put;
 import io.metastore.client.kv.Txn;
 import java.time.Duration;
@@ -40,8 +41,7 @@ final class Owner {
 
     /** Returns false if the session ended too early, which happens on a very busy machine. */
     private static boolean isOwned(MetaStore store, String name) throws Exception {
-        SessionOptions options = SessionOptions.defaults().withTtl(Duration.ofSeconds(4));
-        try (Session session = Session.open(store, options);
+        try (Session session = open(store);
                 Held lock = new Mutex(session, name).lock()) {
             System.out.println(lock.fencingToken());
             int unused = System.in.read();
@@ -50,6 +50,18 @@ final class Owner {
             return true;
         } catch (SessionEndedException e) {
             return false;
+        }
+    }
+
+    /** A new process on a busy machine may take longer to connect than the session lasts. */
+    private static Session open(MetaStore store) {
+        while (true) {
+            try {
+                return Session.open(
+                        store, SessionOptions.defaults().withTtl(Duration.ofSeconds(4)));
+            } catch (MetaStoreException e) {
+                System.err.println("the owner tries again: " + e.getMessage());
+            }
         }
     }
 }
