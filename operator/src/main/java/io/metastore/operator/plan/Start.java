@@ -140,7 +140,7 @@ final class Start {
         return new Wait(
                 Reason.QuorumLost,
                 ("the members have no majority; %sunresponsive"
-                                + " pods: %s. Restore them with their volumes. If the"
+                                + " pods, by number: %s. If that lasts, restore them with their volumes. If the"
                                 + " volumes are lost, create a new cluster from a backup"
                                 + " with spec.restore")
                         .formatted(

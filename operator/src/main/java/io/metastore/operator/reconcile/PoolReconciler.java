@@ -123,8 +123,12 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
                                 : Finding.lacks(
                                         TenantPass.READY,
                                         "ClusterUnavailable",
-                                        "no response from %s; see the condition Applied, and kubectl get msc"
-                                                .formatted(String.join(", ", silent))),
+                                        "no response from %s; see %s"
+                                                .formatted(
+                                                        String.join(", ", silent),
+                                                        obstacles.isEmpty()
+                                                                ? "kubectl get msc"
+                                                                : "the condition Applied")),
                         obstacles.isEmpty()
                                 ? Finding.holds(
                                         TenantPass.APPLIED, "Applied", "the pool is as specified")

@@ -131,10 +131,14 @@ public class TenantKeeper {
             try {
                 return question.apply(member);
             } catch (MemberCallException e) {
-                cause = String.valueOf(e.getMessage());
+                // The rest is about the internals of gRPC.
+                cause = String.valueOf(e.getMessage()).split("\n| Name resolution delay", 2)[0];
             }
         }
-        throw new TenantObstacle("ClusterUnavailable", "the cluster does not respond: " + cause);
+        throw new TenantObstacle(
+                "ClusterUnavailable",
+                "the cluster %s does not respond: %s"
+                        .formatted(cluster.getMetadata().getName(), cause));
     }
 
     private Map<Integer, String> readyMembers(Names names) {

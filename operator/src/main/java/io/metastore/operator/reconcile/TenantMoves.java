@@ -155,6 +155,14 @@ public class TenantMoves {
             client.resource(job).withPropagationPolicy(DeletionPropagation.FOREGROUND).delete();
             return move.says(doing(move, Action.ABORT));
         }
+        if (move.goesForward()
+                && move.source().is(TenantPlace.LEAVING)
+                && move.target().isSilent()) {
+            return move.isStuck(
+                    "MoveBlocked",
+                    "clients wait, because %s does not respond in the handover"
+                            .formatted(move.target().name()));
+        }
         return troubles.obstacle(job)
                 .map(
                         cause ->
@@ -272,15 +280,6 @@ public class TenantMoves {
         MetaStoreCluster cluster = move.holder().cluster().or(move.source()::cluster).orElseThrow();
         String image =
                 Optional.ofNullable(cluster.getStatus()).map(ClusterStatus::image).orElse(null);
-        move.job()
-                .filter(job -> JobState.of(job) == JobState.FAILED)
-                .ifPresent(
-                        job ->
-                                events.tell(
-                                        move.tenant(),
-                                        "MoveFailed",
-                                        troubles.firstError(job),
-                                        true));
         deleteJob(move);
         client.resource(MoveJobs.of(move.tenant(), cluster, images.pinnedTo(image), action))
                 .create();
@@ -309,12 +308,21 @@ public class TenantMoves {
         return new Progress(move.holder().name(), Optional.empty(), false);
     }
 
+    /** Its log goes with it, so an event keeps its error. */
     private void deleteJob(Move move) {
         move.job()
                 .ifPresent(
-                        job ->
-                                client.resource(job)
-                                        .withPropagationPolicy(DeletionPropagation.BACKGROUND)
-                                        .delete());
+                        job -> {
+                            if (JobState.of(job) == JobState.FAILED) {
+                                events.tell(
+                                        move.tenant(),
+                                        "MoveFailed",
+                                        troubles.firstError(job),
+                                        true);
+                            }
+                            client.resource(job)
+                                    .withPropagationPolicy(DeletionPropagation.BACKGROUND)
+                                    .delete();
+                        });
     }
 }

@@ -226,7 +226,8 @@ final class PlannerTest {
         Scene scene = Scene.settled(3).recovering(0).down(1).down(2).withoutQuorum();
 
         assertThat(waits(scene)).isEqualTo(Reason.QuorumLost);
-        assertThat(scene.next().text()).contains("wait for it: 0; unresponsive pods: 1, 2.");
+        assertThat(scene.next().text())
+                .contains("wait for it: 0; unresponsive pods, by number: 1, 2.");
     }
 
     @Test

@@ -155,6 +155,28 @@ final class PoolTest extends ReconcilerFixture {
     }
 
     @Test
+    void an_event_keeps_the_error_of_a_move_whose_target_has_gone_down() {
+        ask("b");
+        clusters.down.add("b");
+        endJob("Failed");
+
+        assertThat(next()).isEqualTo("TargetUnavailable, service a, job none");
+        assertThat(events("shop")).contains("MoveFailed");
+    }
+
+    @Test
+    void a_tenant_is_not_ready_while_the_target_hangs_in_the_handover() {
+        ask("b");
+        place("b", ARRIVING, 1, "standby");
+        place("a", LEAVING, 0, "standby");
+        next();
+        clusters.down.add("b");
+
+        assertThat(next()).isEqualTo("MoveBlocked, service b, job MOVE");
+        assertThat(condition("Ready").getStatus()).isEqualTo("False");
+    }
+
+    @Test
     void another_target_stops_the_copy_and_removes_it_first() {
         ask("b");
         place("b", COPYING, 1, "standby");
