@@ -17,5 +17,6 @@ command -v h2load >/dev/null || {
 }
 ulimit -n "$(ulimit -Hn)"
 store_open
-store_start metastore 1
+# All watchers connect at once, from one address.
+store_start metastore 1 --max-waiting-connections-per-address 100000
 python3 "$here/rest_cost.py" --url "http://$store_endpoints" --pid "${store_pids[0]}" "$@"
