@@ -22,7 +22,7 @@ HITS = 10
 GOALS_MILLIS = {100_000: "≤ 20", 1_000_000: "≤ 50"}
 PREFIX = "/registry/pods/"
 FIELD = "spec.nodeName"
-# The memory engine takes data up to a third of its heap.
+# The memory engine takes data up to two fifths of its heap.
 HEAP_BYTES_PER_POD = 8000
 HEAP_BYTES_MIN = 2**30
 BUILD_SECONDS_MAX = 600
