@@ -75,6 +75,9 @@ class Transcript:
             if report["stale"]:
                 raise AssertionError(f"reads that missed an acknowledged write: {report['stale']}")
             errors = unexplained(report, self.pauses.since(since))
+            if len(self.steps) > 1 and self.steps[-2].disturbing:
+                # A write of the step before may time out only now.
+                errors = [error for error in errors if error["at"] - error["millis"] >= since]
             if errors and not disturbing:
                 raise AssertionError(f"errors without a move of the leader: {errors}")
 
