@@ -4,7 +4,8 @@
 # usage: soak.sh [--seconds N] [--only plain|tls] [--storage memory|rocksdb] [--server PROGRAM] [--seed N]
 #
 #   --seconds N       of load in all, 80 by default. With 600 or more for each cluster, the test also fails if the
-#                     memory or the open files of a member keep growing
+#                     memory or the open files of a member keep growing. A heap needs some 400,000 writes to reach
+#                     its size, so on a busy machine, where they take most of the run, that looks like growth
 #   --only KIND       one cluster instead of two: plain, or tls for clients and members
 #   --storage ENGINE  by default, memory without TLS and rocksdb with it
 #   --server PROGRAM  an etcd, or the launcher of another MetaStore, instead of this one
@@ -15,7 +16,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 source "$here/../tools/store.sh"
 
 usage() {
-    sed -n '2,11s/^# \{0,1\}//p' "${BASH_SOURCE[0]}" >&2
+    sed -n '2,12s/^# \{0,1\}//p' "${BASH_SOURCE[0]}" >&2
     exit 2
 }
 
