@@ -20,6 +20,7 @@ import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.etcdserverpb.AuthEnableRequest;
 import io.metastore.api.etcdserverpb.AuthGrpc;
 import io.metastore.api.etcdserverpb.AuthUserAddRequest;
+import io.metastore.api.etcdserverpb.AuthUserChangePasswordRequest;
 import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
 import io.metastore.api.etcdserverpb.CompactionRequest;
@@ -85,17 +86,28 @@ final class StandbySite implements AutoCloseable {
 
     @SuppressWarnings("CheckReturnValue") // they fail with exceptions
     void protect(String password) {
-        auth().userAdd(
-                        AuthUserAddRequest.newBuilder()
-                                .setName("root")
-                                .setPassword(password)
-                                .build());
+        addRoot("root", password);
+        auth().authEnable(AuthEnableRequest.getDefaultInstance());
+    }
+
+    /** Adds a user with the role root. */
+    void addRoot(String name, String password) {
+        auth().userAdd(AuthUserAddRequest.newBuilder().setName(name).setPassword(password).build());
         auth().userGrantRole(
                         AuthUserGrantRoleRequest.newBuilder()
-                                .setUser("root")
+                                .setUser(name)
                                 .setRole("root")
                                 .build());
-        auth().authEnable(AuthEnableRequest.getDefaultInstance());
+    }
+
+    /** That of the user root. */
+    void changePassword(String old, String next) {
+        authAsRoot(old)
+                .userChangePassword(
+                        AuthUserChangePasswordRequest.newBuilder()
+                                .setName("root")
+                                .setPassword(next)
+                                .build());
     }
 
     AuthGrpc.AuthBlockingStub authAsRoot(String password) {
@@ -168,17 +180,16 @@ final class StandbySite implements AutoCloseable {
     }
 
     /** One step of a switch, as a command that is killed afterwards. */
-    void change(Action action, StandbySite primary, ClientInterceptor... user) {
-        var unused =
-                AdminGrpc.newBlockingStub(channel)
-                        .withInterceptors(user)
-                        .changeMode(
-                                ChangeModeRequest.newBuilder()
-                                        .setAction(action)
-                                        .setExpectedEpoch(status().getState().getEpoch())
-                                        .setPrimary(primary.url)
-                                        .setPrimaryClusterId(primary.status().getClusterId())
-                                        .build());
+    StandbyStatusResponse change(Action action, StandbySite primary, ClientInterceptor... user) {
+        return AdminGrpc.newBlockingStub(channel)
+                .withInterceptors(user)
+                .changeMode(
+                        ChangeModeRequest.newBuilder()
+                                .setAction(action)
+                                .setExpectedEpoch(status().getState().getEpoch())
+                                .setPrimary(primary.url)
+                                .setPrimaryClusterId(primary.status().getClusterId())
+                                .build());
     }
 
     /** The revisions, the hash of the history, the leases and the version of the users. */

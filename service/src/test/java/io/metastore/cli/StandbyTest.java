@@ -16,7 +16,7 @@ import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusRequest;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
-import io.metastore.api.etcdserverpb.AuthUserChangePasswordRequest;
+import io.metastore.api.etcdserverpb.AuthUserDeleteRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
@@ -563,25 +563,48 @@ final class StandbyTest {
         Path password = Files.writeString(directory.resolve("password"), "old");
         var follower = follow(a, b, "--from-user=root", "--from-password-file=" + password);
         follower.await("has the users", () -> b.status().getAuthEnabled());
-        long sequence = b.status().getState().getSequence();
-        follower.await("has signed in", () -> b.status().getState().getSequence() > sequence);
 
-        // The next epoch has a new connection, and signs in while the standby has the old password.
-        Files.writeString(password, "new");
-        b.change(Action.FOLLOW, a, b.token("old"));
-        var unused =
-                a.authAsRoot("old")
-                        .userChangePassword(
-                                AuthUserChangePasswordRequest.newBuilder()
-                                        .setName("root")
-                                        .setPassword("new")
-                                        .build());
-        follower.await(
-                "has it", () -> b.status().getAuthRevision() == a.status().getAuthRevision());
+        // Each epoch has a new connection, and signs in while the standby has the old password.
+        for (String next : List.of("mistyped", "new")) {
+            Files.writeString(password, next);
+            long taken = b.change(Action.FOLLOW, a, b.token("old")).getState().getEpoch();
+            follower.await("has signed in", () -> b.status().getState().getEpoch() != taken);
+        }
+        a.changePassword("old", "new");
+        awaitEqualUsers(follower);
         follower.kill();
 
         var stale = follow(a, b, "--from-user=root:old");
         stale.await("explains", () -> stale.run.err().contains("give such a one with --user"));
+    }
+
+    @Test
+    void the_password_may_change_before_the_follower_first_uses_it_at_the_standby()
+            throws Exception {
+        a.addRoot("other", "secret");
+        a.protect("old");
+        Path password = Files.writeString(directory.resolve("password"), "old");
+        var follower =
+                follow(
+                        a,
+                        b,
+                        "--user=other:secret",
+                        "--from-user=root",
+                        "--from-password-file=" + password);
+        awaitEqualUsers(follower);
+
+        Files.writeString(password, "new");
+        var unused =
+                a.authAsRoot("old")
+                        .userDelete(AuthUserDeleteRequest.newBuilder().setName("other").build());
+        awaitEqualUsers(follower);
+        a.changePassword("old", "new");
+        awaitEqualUsers(follower);
+    }
+
+    private void awaitEqualUsers(BackgroundRun follower) {
+        follower.await(
+                "equal users", () -> b.status().getAuthRevision() == a.status().getAuthRevision());
     }
 
     @Test

@@ -261,11 +261,12 @@ public final class ConnectionOptions {
     }
 
     private Optional<SignIn.Account> account() {
-        return user.user().map(given -> new Remembering(given, accepted));
+        return user.user().map(given -> new Remembering(given, user, accepted));
     }
 
     /** A standby learns a new password only from a follower that can still sign in there. */
-    private record Remembering(Supplier<User> given, AtomicReference<@Nullable User> last)
+    private record Remembering(
+            Supplier<User> given, UserOptions options, AtomicReference<@Nullable User> last)
             implements SignIn.Account {
         @Override
         public User user() {
@@ -274,7 +275,9 @@ public final class ConnectionOptions {
 
         @Override
         public @Nullable User accepted() {
-            return last.get();
+            // The password may change before the first sign-in there, as during the first copy.
+            User known = last.get();
+            return known != null ? known : options.former();
         }
 
         @Override

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Options for signing in, with etcdctl's names and variables. */
 final class UserOptions {
@@ -21,6 +22,7 @@ final class UserOptions {
     private final String password;
     private final String passwordFile;
     private String lastRead = "";
+    private String replaced = "";
 
     /**
      * @param flags the value of a flag by its name without dashes
@@ -57,11 +59,21 @@ final class UserOptions {
         return Optional.of(() -> known);
     }
 
+    /** The user with the password that the file had before it changed; null if it has not. */
+    synchronized @Nullable User former() {
+        return replaced.isEmpty() ? null : new User(user, replaced);
+    }
+
     /** A pipe can be read only once. */
     private synchronized String read(Path file) {
         if (lastRead.isEmpty() || Files.isRegularFile(file)) {
             try (UserText text = UserText.open(file)) {
-                lastRead = Objects.requireNonNullElse(text.readLine(), "").replaceFirst("\r$", "");
+                String line =
+                        Objects.requireNonNullElse(text.readLine(), "").replaceFirst("\r$", "");
+                if (!lastRead.isEmpty() && !lastRead.equals(line)) {
+                    replaced = lastRead;
+                }
+                lastRead = line;
             } catch (IOException e) {
                 throw new ToolFailure("cannot read the password: " + Reasons.of(file, e), e);
             }
