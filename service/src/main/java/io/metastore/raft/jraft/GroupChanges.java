@@ -104,7 +104,13 @@ final class GroupChanges {
         return answer.minimalCompletionStage();
     }
 
-    private static void run(Consumer<Closure> action, CompletableFuture<Void> answer) {
+    private void run(Consumer<Closure> action, CompletableFuture<Void> answer) {
+        // The library checks this only after it has read its configuration, which it lacks while it
+        // starts.
+        if (!node.isLeader(false)) {
+            answer.completeExceptionally(new NotLeaderException("refused: not the leader"));
+            return;
+        }
         try {
             action.accept(
                     status -> {

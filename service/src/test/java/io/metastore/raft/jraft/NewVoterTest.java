@@ -38,6 +38,9 @@ final class NewVoterTest {
                         new Class<?>[] {Node.class},
                         (proxy, method, arguments) -> {
                             switch (method.getName()) {
+                                case "isLeader" -> {
+                                    return true;
+                                }
                                 case "addPeer" -> change.set((Closure) arguments[1]);
                                 case "apply" -> apply((Task) arguments[0]);
                                 default -> throw new AssertionError(method);
