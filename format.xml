@@ -13,7 +13,7 @@
   <artifactId>metastore-format</artifactId>
   <packaging>pom</packaging>
   <name>MetaStore format</name>
-  <description>Checks the format of all Java files, while the first of the other modules is compiled</description>
+  <description>Checks the format of all Java files. Not a module of the build: .ci/run format</description>
 
   <build>
     <plugins>

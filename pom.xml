@@ -18,7 +18,6 @@
   </licenses>
 
   <modules>
-    <module>format.xml</module>
     <module>api</module>
     <module>client</module>
     <module>common</module>
@@ -43,8 +42,14 @@
          random, the same in each build, so that a failure is due to the change: 7 kills engines at
          every kind of moment, then the leader and then everybody. -->
     <tests.full>false</tests.full>
-    <!-- What Error Prone only warns of takes a third of the time that the compiler needs. The profile full shows it. -->
-    <errorprone.warnings>-XepDisableAllWarnings</errorprone.warnings>
+    <!-- The seeds of simulations and model tests: few, fixed (all that the gate tries), or the first of new ones. -->
+    <tests.seeds>few</tests.seeds>
+    <!-- Tags of the tests that a build leaves to .ci/run. -->
+    <tests.without>real-time,slow</tests.without>
+    <!-- The tier of .ci that is running. Each has its own folders for reports and logs. -->
+    <tests.tier>verify</tests.tier>
+    <!-- How many processes share the unit tests of a module. Each loads and compiles the same classes again. -->
+    <tests.processes>1</tests.processes>
     <e2e.seed>7</e2e.seed>
     <e2e.rounds>2</e2e.rounds>
     <e2e.kills>8</e2e.kills>
@@ -95,14 +100,16 @@
     <jib-plugin.version>3.5.2</jib-plugin.version>
     <jib-layer-filter.version>0.3.0</jib-layer-filter.version>
     <jandex-plugin.version>3.5.0</jandex-plugin.version>
+    <jar-plugin.version>3.4.1</jar-plugin.version>
     <javadoc-plugin.version>3.11.3</javadoc-plugin.version>
     <protobuf-plugin.version>3.10.2</protobuf-plugin.version>
     <source-plugin.version>3.3.1</source-plugin.version>
     <spotless-plugin.version>2.46.1</spotless-plugin.version>
     <surefire-plugin.version>3.5.4</surefire-plugin.version>
 
-    <!-- Test processes end before the second compiler would pay off. -->
-    <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+    <!-- Test processes end before the second compiler would pay off. Without it, Java has only 48 MB for compiled code.
+         Each TLS context puts its key into a key store in memory, whose 10,000 rounds of hashing protect nothing here. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC -Dkeystore.pkcs12.keyPbeIterationCount=1</argLine>
   </properties>
 
   <dependencyManagement>
@@ -280,20 +287,11 @@
           <version>${compiler-plugin.version}</version>
           <configuration>
             <parameters>true</parameters>
+            <!-- Error Prone would double the time of a build. src/test/lint/run.sh runs it. -->
+            <proc>none</proc>
             <compilerArgs>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
-              <arg>-Xplugin:ErrorProne ${errorprone.warnings} -XepExcludedPaths:.*/target/generated-sources/.* -XepDisableWarningsInGeneratedCode -Xep:PatternMatchingInstanceof:ERROR -Xep:StatementSwitchToExpressionSwitch:ERROR -Xep:ArrayRecordComponent:ERROR -Xep:UnusedVariable:ERROR -Xep:UnusedMethod:ERROR -Xep:MissingOverride:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:DefaultCharset:ERROR -Xep:CatchAndPrintStackTrace:ERROR -Xep:EqualsGetClass:ERROR -Xep:OperatorPrecedence:ERROR -Xep:ReferenceEquality:ERROR -Xep:StringSplitter:ERROR -Xep:WaitNotInLoop:ERROR -Xep:ThreadJoinLoop:ERROR -Xep:InterruptedExceptionSwallowed:OFF</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -336,6 +334,11 @@
           <version>${dependency-plugin.version}</version>
         </plugin>
         <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-jar-plugin</artifactId>
+          <version>${jar-plugin.version}</version>
+        </plugin>
+        <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
           <version>${exec-plugin.version}</version>
@@ -349,18 +352,26 @@
             <systemPropertyVariables>
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
               <tests.full>${tests.full}</tests.full>
+              <tests.seeds>${tests.seeds}</tests.seeds>
               <e2e.seed>${e2e.seed}</e2e.seed>
               <e2e.kills>${e2e.kills}</e2e.kills>
             </systemPropertyVariables>
-            <!-- As many processes as processors share the classes. Side by side in one process they
-                 would get in each other's way: some change what is there only once. -->
-            <forkCount>1C</forkCount>
+            <excludedGroups>${tests.without}</excludedGroups>
+            <reportsDirectory>${project.build.directory}/surefire-reports/${tests.tier}</reportsDirectory>
+            <tempDir>surefire-${tests.tier}</tempDir>
+            <!-- Side by side in one process, classes would get in each other's way: some change what is there only once. -->
+            <forkCount>${tests.processes}</forkCount>
           </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire-plugin.version}</version>
+          <configuration>
+            <reportsDirectory>${project.build.directory}/failsafe-reports/${tests.tier}</reportsDirectory>
+            <summaryFile>${project.build.directory}/failsafe-reports/${tests.tier}/failsafe-summary.xml</summaryFile>
+            <tempDir>failsafe-${tests.tier}</tempDir>
+          </configuration>
           <executions>
             <execution>
               <goals>
@@ -530,8 +541,36 @@
 
   <profiles>
     <profile>
+      <!-- Unit tests that are selected run whatever other tags they have: -Dgroups=real-time -->
+      <id>unit-tests-by-tags</id>
+      <activation>
+        <property>
+          <name>groups</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.without>none</tests.without>
+      </properties>
+    </profile>
+    <profile>
+      <!-- So do those that are named: -Dtest=KillTest -->
+      <id>unit-tests-by-name</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.without>none</tests.without>
+      </properties>
+    </profile>
+    <profile>
       <!-- What the unit tests of each module cover, in its target/site/jacoco: -Pcoverage -->
       <id>coverage</id>
+      <properties>
+        <tests.without>none</tests.without>
+        <tests.seeds>fixed</tests.seeds>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -641,7 +680,7 @@
       <id>full</id>
       <properties>
         <tests.full>true</tests.full>
-        <errorprone.warnings>-XepDisableWarningsInGeneratedCode</errorprone.warnings>
+        <tests.without>none</tests.without>
         <e2e.seed>random</e2e.seed>
         <e2e.rounds>5</e2e.rounds>
         <e2e.kills>60</e2e.kills>

@@ -3,19 +3,14 @@
 # shellcheck source=/dev/null
 source src/test/tools/retry.sh
 
-names=() starts=()
-tier() {
-  names+=("$1") starts+=("$SECONDS")
-  printf '\n== %s (%d s)\n' "$1" "$SECONDS"
-}
-
-show_times() {
-  printf '\n%8s  %s\n' seconds tier
-  local i
-  for ((i = 0; i < ${#names[@]}; i++)); do
-    printf '%8d  %s\n' $((${starts[i + 1]:-$SECONDS} - starts[i])) "${names[i]}"
-  done
-  printf '%8d  %s\n' "$SECONDS" all
+# run_tiers ARGUMENT...: the last line of both. runner.py chooses the tiers, and calls the script again for each.
+run_tiers() {
+  export AWS_EC2_METADATA_DISABLED=true PYTHONDONTWRITEBYTECODE=1
+  need python3 "it runs the tiers"
+  [[ -v CI_TIER ]] || exec python3 .ci/runner.py ".ci/${0##*/}" "$@"
+  tier=$CI_TIER
+  unset CI_TIER
+  "tier_$tier"
 }
 
 need() {
@@ -39,7 +34,7 @@ need_packages() {
   ! dpkg -s "$@" >/dev/null 2>&1 || return 0
   need_root "it installs $*"
   retry apt-get -qq update
-  retry apt-get -qq install -y --no-install-recommends "$@" >/dev/null
+  retry apt-get -qq -o DPkg::Lock::Timeout=300 install -y --no-install-recommends "$@" >/dev/null
 }
 
 # tool NAME [ARGUMENT...]: provides a program, and prints its directory.
@@ -48,24 +43,39 @@ tool() { src/test/builders/build.sh "$@"; }
 # For members that end before Java's second compiler would pay off. The packages and the soak test keep the real options.
 short_lived() { METASTORE_JAVA_OPTS=-XX:TieredStopAtLevel=1 "$@"; }
 
-# by_tags MODULE TAGS [MAVEN_OPTION...]: takes what is compiled, packaged and checked as it is. Fails if no test of the
-# module has run, which Failsafe lets pass.
-by_tags() {
-  local reports=$1/target/failsafe-reports
-  rm -rf "$reports"
-  ./mvnw -B -ntp verify -Dmaven.main.skip -Dmaven.compiler.useIncrementalCompilation=false -Dquarkus.build.skip \
-    -Dspotless.check.skip -DskipUnitTests -pl "$1" -am "-De2e.tags=$2" "${@:3}"
-  grep -qs '<testcase ' "$reports"/TEST-*.xml || { echo "no test of $1 has run for the tags $2" >&2; exit 1; }
+# Compiles and packages all modules and their tests, and makes the class archive.
+build_all() { ./mvnw -B -ntp verify -DskipTests -Darchive.skip=false "$@"; }
+
+# With a short name, Maven would download all plugins to find it.
+plugin=org.apache.maven.plugins:maven
+
+# built_tests REPORTS MAVEN_ARGUMENT...: runs tests as they are compiled and packaged, and changes nothing that another tier
+# uses; the goal jar only tells Maven where the modules are. Fails if no test has left a report, which Maven lets pass.
+built_tests() {
+  local reports=$1/$tier status=0
+  find . -path "$reports/*" -delete
+  ./mvnw -B -ntp "$plugin-jar-plugin:jar" -Djar.skipIfEmpty "-Dtests.tier=$tier" "${@:2}" || status=$?
+  src/test/tools/times.sh "$tier" 10
+  find . -path "$reports/TEST-*.xml" -exec grep -l '<testcase ' {} + | grep . >/dev/null || { echo "no test has run" >&2; return 1; }
+  return "$status"
 }
 
-# The next two run the tests that have one of TAGS, which commas separate; none() stands for those without a tag.
+# by_tags MODULE TAGS [MAVEN_OPTION...]
+by_tags() {
+  built_tests "./$1/target/failsafe-reports" "$plugin-failsafe-plugin:"{integration-test,verify} -pl "$1" -am "-De2e.tags=$2" "${@:3}"
+}
+
+# The next four run the tests that have one of TAGS, which commas separate; none() stands for those without a tag.
 # src/test/checks/orphans.py reads their calls, so TAGS is never a variable.
 
+# unit_tests TAGS [MAVEN_OPTION...]
+unit_tests() { built_tests './*/target/surefire-reports' "$plugin-surefire-plugin:test" --fail-at-end "-Dgroups=$1" "${@:2}"; }
+
+# wiring_tests TAGS
+wiring_tests() { by_tags service "$1" -Dservice.skipITs=false; }
+
 # end_to_end TAGS [MAVEN_OPTION...]
-end_to_end() {
-  by_tags src/test "$@"
-  src/test/tools/times.sh end-to-end
-}
+end_to_end() { by_tags src/test "$@"; }
 
 # operator_tests TAGS [MAVEN_OPTION...]
 operator_tests() {

@@ -18,8 +18,11 @@
     <jib.skip>false</jib.skip>
     <!-- Tests that do not run need not be compiled. -->
     <maven.test.skip>${skipUnitTests}</maven.test.skip>
-    <!-- Without a new program there is no new archive either. -->
-    <quarkus.build.skip>false</quarkus.build.skip>
+    <tests.processes>1C</tests.processes>
+    <!-- The test that starts Quarkus runs in .ci/run. -->
+    <service.skipITs>true</service.skipITs>
+    <!-- The class archive takes longer than it saves a build's tests. ./metastore makes it when it is missing. -->
+    <archive.skip>true</archive.skip>
   </properties>
 
   <dependencies>
@@ -310,6 +313,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <skipITs>${service.skipITs}</skipITs>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <systemPropertyVariables>
@@ -366,7 +370,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${quarkus.build.skip}</skip>
+              <skip>${archive.skip}</skip>
               <!-- It says what went wrong, and the program works without: only slower at its start. -->
               <successCodes>
                 <successCode>0</successCode>
@@ -388,15 +392,9 @@
 
   <profiles>
     <profile>
-      <!-- Whoever selects end-to-end tests by their tags wants no test that starts Quarkus here. -->
-      <id>by-tags</id>
-      <activation>
-        <property>
-          <name>e2e.tags</name>
-        </property>
-      </activation>
+      <id>full</id>
       <properties>
-        <skipITs>true</skipITs>
+        <service.skipITs>false</service.skipITs>
       </properties>
     </profile>
     <profile>
@@ -442,7 +440,8 @@
                   <compilerArgs combine.self="override">
                     <arg>-Xlint:none</arg>
                   </compilerArgs>
-                  <annotationProcessorPaths combine.self="override">
+                  <proc combine.self="override" />
+                  <annotationProcessorPaths>
                     <path>
                       <groupId>org.openjdk.jmh</groupId>
                       <artifactId>jmh-generator-annprocess</artifactId>

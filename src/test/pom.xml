@@ -79,7 +79,9 @@
     <!-- Which servers the scenarios run against: metastore, etcd or both. -->
     <e2e.products>metastore</e2e.products>
     <!-- How many scenarios with clusters of their own run side by side. -->
-    <e2e.parallel>4</e2e.parallel>
+    <e2e.parallel>3</e2e.parallel>
+    <!-- A plain build has only scenarios on shared clusters, and runs them in a fixed order. -->
+    <e2e.side-by-side>false</e2e.side-by-side>
     <!-- How much slower than a quiet machine this one may be. -->
     <e2e.patience>4</e2e.patience>
     <!-- Tags of scenarios that need more than a JDK; a profile puts a tag that nothing has there. -->
@@ -92,7 +94,7 @@
     <e2e.without.operations>operations</e2e.without.operations>
     <e2e.without.long>long,stored-data</e2e.without.long>
     <!-- All that a standard run leaves out. The last two need root. -->
-    <e2e.without>${e2e.without.small-disk},${e2e.without.faults},${e2e.without.s3},${e2e.without.examples},${e2e.without.release},${e2e.without.operations},${e2e.without.long},sick-member,power-loss</e2e.without>
+    <e2e.without>${tests.without},${e2e.without.small-disk},${e2e.without.faults},${e2e.without.s3},${e2e.without.examples},${e2e.without.release},${e2e.without.operations},${e2e.without.long},sick-member,power-loss</e2e.without>
     <e2e.tags />
   </properties>
 
@@ -134,14 +136,14 @@
             <e2e.patience>${e2e.patience}</e2e.patience>
             <tests.full>${tests.full}</tests.full>
             <e2e.metastore.jar>${project.basedir}/../../service/target/quarkus-app/quarkus-run.jar</e2e.metastore.jar>
-            <e2e.logs>${project.build.directory}/e2e-logs</e2e.logs>
+            <e2e.logs>${project.build.directory}/e2e-logs/${tests.tier}</e2e.logs>
             <io.netty.noUnsafe>true</io.netty.noUnsafe>
           </systemPropertyVariables>
           <groups>${e2e.tags}</groups>
           <excludedGroups>${e2e.without}</excludedGroups>
           <properties>
             <configurationParameters>
-              junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.enabled = ${e2e.side-by-side}
               junit.jupiter.execution.parallel.mode.default = concurrent
               junit.jupiter.testclass.order.default = io.metastore.tests.junit.LongestFirst
               junit.jupiter.execution.parallel.config.strategy = fixed
@@ -177,6 +179,7 @@
       </activation>
       <properties>
         <e2e.without>none</e2e.without>
+        <e2e.side-by-side>true</e2e.side-by-side>
       </properties>
     </profile>
     <profile>
@@ -189,6 +192,7 @@
       </activation>
       <properties>
         <e2e.without>none</e2e.without>
+        <e2e.side-by-side>true</e2e.side-by-side>
       </properties>
     </profile>
     <profile>
@@ -230,6 +234,7 @@
       <!-- A full run has them, too. The parent's profile of this name has the amounts. -->
       <id>full</id>
       <properties>
+        <e2e.side-by-side>true</e2e.side-by-side>
         <e2e.without.long>none</e2e.without.long>
         <e2e.without.operations>none</e2e.without.operations>
       </properties>

@@ -51,7 +51,7 @@ await_turn() {
 # The input is for the command that follows.
 build() {
     say "building MetaStore; the first build downloads libraries and takes a few minutes"
-    (cd "$root" && { ./mvnw -B -Dstyle.color=never -Dmaven.test.skip -DskipUnitTests -pl service -am package 2>&1 ||
+    (cd "$root" && { ./mvnw -B -Dstyle.color=never -Dmaven.test.skip -DskipUnitTests -Darchive.skip=false -pl service -am package 2>&1 ||
         echo 'build failed'; } </dev/null) | progress &&
         touch "$root/service/target/built"
 }

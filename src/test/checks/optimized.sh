@@ -1,5 +1,8 @@
 #!/usr/bin/env bash
-# Checks that a member's JVM fully optimizes the methods that requests use most.
+# Checks that the commands can use their class archives, and that a member's JVM fully optimizes the methods that
+# requests use most.
+#
+#   optimized.sh LAUNCHER     of a package with its own Java, or ./metastore with a Java 25 in JAVA_HOME
 #
 # A class archive of Java 25 also contains how far each method was optimized when the archive was made. A wrong one made
 # members 40 % slower for as long as they ran.
@@ -9,14 +12,22 @@ set -euo pipefail
 METHODS_MIN=250
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-metastore=$here/../../../metastore
+metastore=$(realpath "${1:?usage: optimized.sh LAUNCHER}")
 source "$here/../tools/store.sh"
+store_launcher=$metastore
+# The JVM ends with an error when it cannot use the archive that was made for it.
+for command in version backup snapshot check bench; do
+    METASTORE_JAVA_OPTS=-XX:AOTMode=on "$metastore" "$command" --help >/dev/null
+done
+
+jcmd=${metastore%/*}/jre/bin/jcmd
+[[ -x $jcmd ]] || jcmd=${JAVA_HOME:+$JAVA_HOME/bin/}jcmd
 export METASTORE_JAVA_OPTS="-Xmx512m ${METASTORE_JAVA_OPTS:-}"
 store_open
 store_start metastore 1 --storage memory
 "$metastore" bench range --endpoints "$store_endpoints" --clients 50 --connections 5 --total 100000 >/dev/null
 
 # The third column of each line is the level: 4 is the last one.
-full=$("${JAVA_HOME:+$JAVA_HOME/bin/}jcmd" "${store_pids[0]}" Compiler.codelist | awk '$2 == 4 && / io\.(metastore|netty|vertx)\./' | wc -l)
+full=$("$jcmd" "${store_pids[0]}" Compiler.codelist | awk '$2 == 4 && / io\.(metastore|netty|vertx)\./' | wc -l)
 echo "the JVM has fully optimized $full methods"
 ((full > METHODS_MIN)) || { echo "it stopped before; members with this class archive are slow" >&2; exit 1; }

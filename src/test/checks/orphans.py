@@ -19,7 +19,8 @@ Tree = dict[str, str]
 GATES = (".ci/run", ".ci/long")
 BY_HAND = "src/test/checks/by-hand.txt"
 END_TO_END = "src/test"
-SELECTING = {"end_to_end": END_TO_END, "operator_tests": "operator"}
+UNITS = "the unit tests"
+SELECTING = {"end_to_end": END_TO_END, "operator_tests": "operator", "wiring_tests": "service", "unit_tests": UNITS}
 NO_TAG = "none()"
 
 JAVA_TEST = r"@(?:[\w.]+\.)?(?:Test|ParameterizedTest|RepeatedTest|TestFactory|TestTemplate|ArchTest)\b"
@@ -51,6 +52,7 @@ class JavaTest:
     module: str
     tags: frozenset[str]
     is_unit: bool
+    is_built: bool
     only_etcd: bool
     only_metastore: bool
     needs_full: bool
@@ -66,7 +68,9 @@ class Selection:
 
     def runs(self, test: JavaTest) -> bool:
         on_etcd = "-De2e.products=etcd" in self.options
-        return (self.module == test.module and not test.is_unit and bool(self.tags & (test.tags or {NO_TAG}))
+        excluding = any(tag.startswith("!") and tag[1:] not in test.tags for tag in self.tags)
+        return (self.module == (UNITS if test.is_unit else test.module) and test.is_built
+                and (excluding or bool(self.tags & (test.tags or {NO_TAG})))
                 and not (test.only_metastore if on_etcd else test.only_etcd)
                 and (not test.needs_full or "-Dtests.full=true" in self.options))
 
@@ -81,11 +85,14 @@ def runs_in_verify(tree: Tree, test: JavaTest) -> bool:
     pom = ElementTree.fromstring(tree[f"{test.module}/pom.xml"])
     plugin = "maven-surefire-plugin" if test.is_unit else "maven-failsafe-plugin"
     own = [one for one in pom.iterfind("{*}build/{*}plugins/{*}plugin") if one.findtext("{*}artifactId") == plugin]
-    inherited = [one for one in ElementTree.fromstring(tree["pom.xml"]).iterfind("{*}build//{*}plugin")
-                 if one.findtext("{*}artifactId") == plugin]
+    parent = ElementTree.fromstring(tree["pom.xml"])
+    inherited = [one for one in parent.iterfind("{*}build//{*}plugin") if one.findtext("{*}artifactId") == plugin]
+
+    def value(name: str) -> str:
+        return pom.findtext("{*}properties/{*}" + name, parent.findtext("{*}properties/{*}" + name, ""))
 
     def resolve(text: str) -> str:
-        return re.sub(r"\$\{(.*?)}", lambda name: resolve(pom.findtext("{*}properties/{*}" + name[1], "")), text)
+        return re.sub(r"\$\{(.*?)}", lambda name: resolve(value(name[1])), text)
 
     def setting(*names: str) -> str:
         return ",".join(filter(None, (resolve(one.findtext(".//{*}configuration/{*}" + name, ""))
@@ -93,7 +100,7 @@ def runs_in_verify(tree: Tree, test: JavaTest) -> bool:
 
     by_name = any(one.find(".//{*}configuration/{*}" + name) is not None
                   for one in own + inherited for name in ("includes", "excludes", "test"))
-    return (f"<module>{test.module}</module>" in tree["pom.xml"] and (test.is_unit or bool(own)) and not by_name
+    return (test.is_built and (test.is_unit or bool(own)) and not by_name
             and "true" not in setting("skip", "skipTests", "skipITs") and not setting("groups")
             and not test.tags & set(setting("excludedGroups").split(","))
             and not test.only_etcd and not test.needs_full)
@@ -134,6 +141,7 @@ def read_java(tree: Tree) -> tuple[list[JavaTest], list[str]]:
                     problems.append(f"{name} must be a void method of the outer class, and neither private nor static")
                 tests.append(JavaTest(
                     name, place[1] or END_TO_END, frozenset(re.findall(JAVA_TAG, above + method)), place[2] == "Test",
+                    is_built=f"<module>{place[1] or END_TO_END}</module>" in tree["pom.xml"] and (bool(place[1]) or place[2] == "IT"),
                     only_etcd="ETCD" in products and "METASTORE" not in products,
                     only_metastore="METASTORE" in products and "ETCD" not in products,
                     needs_full=bool(re.search(JAVA_IF_FULL, method))))
@@ -157,6 +165,9 @@ def java_orphans(tree: Tree) -> Iterator[str]:
     for test in tests:
         if not covered[dataclasses.replace(test, name="")]:
             yield f"{test.name} runs in no gate; its tags are {sorted(test.tags)}"
+    for test in tests:
+        if test.module == END_TO_END and "Launcher launcher" in tree[test.name.partition(":")[0]] and runs_in_verify(tree, test):
+            yield f"{test.name} starts members of its own, for which ./mvnw verify has no time; give it the tag real-time"
     for one in chosen:
         for tag in sorted(one.tags):
             if not any(dataclasses.replace(one, tags=frozenset([tag])).runs(test) for test in covered):

@@ -108,6 +108,7 @@ try_archive() {
     [[ $store_scheme == https ]] || try_top
     try_member "$1"
     unset ETCDCTL_CACERT
+    [[ ! -d ${store_launcher%/*}/jre ]] || METASTORE_JAVA_OPTS='' "$here/optimized.sh" "$store_launcher"
     rm -rf "$place"
     echo "$1 works"
 }

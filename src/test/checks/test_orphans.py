@@ -27,6 +27,8 @@ ORPHANS = {
     "operator/src/test/java/UnknownTagIT.java": java('@Tag("planted")'),
     SCENARIO + "NoSurefireTest.java": java(),
     SCENARIO + "EtcdOnlyIT.java": java('@Tag("s3")\n@OnCluster(products = Product.ETCD)'),
+    UNIT + "LeftOutTest.java": java('@Tag("left-out")\n@Tag("any-java")'),
+    SCENARIO + "OwnClusterIT.java": java(method="void works(Launcher launcher)"),
     SCENARIO + "LeftOutIT.java": java('@Tag("left-out")'),
     SCENARIO + "LeftOutMethodIT.java": java(annotation='@Tag("left-out")'),
     "src/test/go/kubeload/planted_test.go": "func TestIt(t *testing.T) {}",
@@ -39,7 +41,8 @@ ORPHANS = {
 }
 
 RUNNING = {
-    UNIT + "PlainTest.java": java('@Tag("left-out")'),
+    UNIT + "PlainTest.java": java('@Tag("any-java")'),
+    UNIT + "SlowTest.java": java('@Tag("slow")'),
     UNIT + "UsedContract.java": java(kind="abstract class UsedContract"),
     UNIT + "HeirTest.java": "final class HeirTest extends UsedContract {}",
     SCENARIO + "PlainIT.java": java(),
@@ -59,15 +62,17 @@ class OrphansTest(unittest.TestCase):
 
     def test_each_planted_orphan_is_named_and_no_test_that_runs(self) -> None:
         self.tree |= ORPHANS | RUNNING
-        self.replace("src/test/pom.xml", "<e2e.without>$", "<e2e.without>left-out,$")
+        self.replace("pom.xml", "<tests.without>real-time", "<tests.without>left-out,real-time")
         named = {problem.partition(":")[0] for problem in orphans.orphans(self.tree)}
         self.assertEqual(named & (ORPHANS | RUNNING).keys(), set(ORPHANS))
 
     def test_what_a_gate_drops_is_named(self) -> None:
         self.replace(".ci/long", "end_to_end long", "end_to_end misspelt -Dit.test=GrowthIT")
         self.replace(".ci/long", "short_lived src/test/checks/traces.sh", "# src/test/checks/traces.sh")
+        self.replace(".ci/run", "unit_tests real-time,slow,", "unit_tests ")
         found = "\n".join(orphans.orphans(self.tree))
-        for expected in ("DivergenceRepairIT.java", "the tag misspelt selects no test", "select by tags alone", "traces.sh"):
+        for expected in ("DivergenceRepairIT.java", "the tag misspelt selects no test", "select by tags alone", "traces.sh",
+                         "/StandbyTest.java"):
             self.assertIn(expected, found)
 
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Checks the files that are newer than these checks. Linters see all of them; type checkers see those that are not tests.
+# Error Prone's errors apply to the older Java files, too.
 #
 # usage: run.sh [java|javascript|shell|python|go]...
 #
@@ -10,7 +11,7 @@
 #   python       ruff                      mypy --strict
 #   go           gofmt, go vet
 #
-# Needs the history of the repository, the classes and class paths that ./mvnw verify leaves, Go, Node.js and Python.
+# Needs the history of the repository, Go, Node.js and Python; for Java, the classes and class paths that ./mvnw verify leaves.
 # Installs the checkers when a file needs them; ShellCheck with apt, if there is none and the user is root.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -21,6 +22,10 @@ cd "$here/../../.."
 # The files of this commit are exempt, also after a move.
 exempt=639ab56f
 tests='(^|/)src/(test|fixtures)/'
+# These warnings of Error Prone are errors here.
+java_errors=(PatternMatchingInstanceof StatementSwitchToExpressionSwitch ArrayRecordComponent UnusedVariable UnusedMethod
+    MissingOverride FutureReturnValueIgnored DefaultCharset CatchAndPrintStackTrace EqualsGetClass OperatorPrecedence
+    ReferenceEquality StringSplitter WaitNotInLoop ThreadJoinLoop)
 python_checkers=(ruff==0.17.5 mypy==2.4.1)
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/metastore/lint
 
@@ -47,11 +52,11 @@ new_files() { awk -v wanted="$1" -v except="${2:-^$}" '$0 ~ wanted && $0 !~ exce
 # output is a failure; with -Werror, Error Prone would stop at the first file that has a warning.
 compile() {
     [[ -s $work/$1 ]] || return 0
-    local opens
-    mapfile -t opens < <(sed -n 's/^--add/-J&/p' .mvn/jvm.config)
-    javac "${opens[@]}" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -encoding UTF-8 -proc:none -implicit:none \
-        -Xmaxwarns 1000 -XDcompilePolicy=simple --should-stop=ifError=FLOW -XDaddTypeAnnotationsToSymbol=true \
-        -processorpath "$(<"$plugins")" "-Xplugin:ErrorProne $2" -d "$work/$1.classes" "@$work/class-path" "@$work/$1" \
+    local options
+    mapfile -t options < <(sed 's/^/-J/' .mvn/jvm.config)
+    javac "${options[@]}" -encoding UTF-8 -proc:none -implicit:none -Xmaxwarns 1000 -XDcompilePolicy=simple \
+        --should-stop=ifError=FLOW --should-stop=ifNoError=FLOW -XDaddTypeAnnotationsToSymbol=true -processorpath "$(<"$plugins")" \
+        "-Xplugin:ErrorProne $(printf -- '-Xep:%s:ERROR ' "${java_errors[@]}")$2" -d "$work/$1.classes" "@$work/class-path" "@$work/$1" \
         2>&1 | sed '/^Note: /d' | (! grep '')
 }
 
@@ -59,6 +64,7 @@ check_java() {
     # Microbenchmarks are compiled only in a profile of their own.
     new_files '[.]java$' "$tests|/src/jmh/" >"$work/source"
     new_files "$tests.*[.]java$" >"$work/tests"
+    git ls-files | grep -E '(^|/)src/(main|test|fixtures)/java/.*[.]java$' | grep -vxFf "$work/new" >"$work/older"
 
     plugins=$cache/plugins-$({ cat "$here/checkers.xml"; grep '<error-prone.version>' pom.xml; } | git hash-object --stdin)
     [[ -s $plugins && -f $(cut -d : -f 1 "$plugins") ]] ||
@@ -69,7 +75,7 @@ check_java() {
         if [[ -f $module/target/test.cp ]]; then
             classes+=("$module/target/classes" "$module/target/test-classes")
             libraries+=("$module/target/test.cp")
-        elif grep -q "^$module/" "$work/source" "$work/tests"; then
+        elif grep -q "^$module/" "$work/source" "$work/tests" "$work/older"; then
             echo "$module is not built: ./mvnw verify -DskipTests" >&2
             return 1
         fi
@@ -81,12 +87,10 @@ check_java() {
         echo '"'
     } >"$work/class-path"
 
-    local status=0
-    compile tests '-XepCompilingTestOnlyCode -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true' >"$work/tests.log" 2>&1 &
-    local beside=$!
+    local status=0 no_types='-Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true'
     compile source '-XepOpt:NullAway:AnnotatedPackages=io.metastore' || status=1
-    wait "$beside" || status=1
-    cat "$work/tests.log"
+    compile tests "-XepCompilingTestOnlyCode $no_types" || status=1
+    compile older "-XepDisableAllWarnings $no_types" || status=1
     return "$status"
 }
 

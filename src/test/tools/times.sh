@@ -3,22 +3,17 @@
 # side, so that together they took more than the run. Reports stay until the next run of the same class, or
 # "./mvnw clean".
 #
-# usage: times.sh [unit|end-to-end] [COUNT]     both kinds and the 25 slowest classes of each by default
+# usage: times.sh [TIER] [COUNT]     by default, the 25 slowest classes of each kind in ./mvnw verify
 set -eu
 cd "$(dirname "$0")/../../.."
-wanted=both count=25
-case ${1:-} in
-    unit | end-to-end) wanted=$1 && shift ;;
-esac
-[ $# = 0 ] || count=$1
+tier=${1:-verify} count=${2:-25}
 
 slowest() {
-    [ "$wanted" = both ] || [ "$wanted" = "$1" ] || return 0
-    find . -path "*/target/$2/TEST-*.xml" -exec grep -h '<testsuite ' {} + |
-        sed -n 's/.* name="\([^"]*\)" time="\([0-9.,]*\)".*/\2 \1/p' | tr -d , | sort -rn |
+    find . -path "*/target/$2/$tier/TEST-*.xml" -exec grep -h '<testsuite ' {} + |
+        sed -n 's/.* name="\([^"]*\)" time="\([0-9.,]*\)" tests="\([0-9]*\)".*/\2 \1 \3/p' | tr -d , | sort -rn |
         awk -v kind="$1" -v count="$count" '
-            { sum += $1; sub(/.*\./, "", $2); if (NR <= count) lines = lines sprintf("%8.1f  %s\n", $1, $2) }
-            END { if (NR) printf "\n seconds  %s: %d classes, %d s together\n%s", kind, NR, sum, lines }'
+            { sum += $1; tests += $3; sub(/.*\./, "", $2); if (NR <= count) lines = lines sprintf("%8.1f  %s\n", $1, $2) }
+            END { if (NR) printf "\n seconds  %s: %d tests in %d classes, %d s together\n%s", kind, tests, NR, sum, lines }'
 }
 
 slowest unit surefire-reports

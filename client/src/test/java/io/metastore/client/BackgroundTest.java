@@ -16,6 +16,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What runs on threads of the client. */
@@ -140,6 +141,7 @@ final class BackgroundTest {
 
     /** The store is often gone before the application, for example when both are stopped. */
     @Test
+    @Tag("real-time")
     void an_application_ends_soon_without_its_store() throws Exception {
         CountDownLatch leads = new CountDownLatch(1);
         LeaderLoop loop =

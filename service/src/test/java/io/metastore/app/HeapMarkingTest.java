@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ final class HeapMarkingTest {
     }
 
     @Test
+    @Tag("real-time")
     void with_the_options_of_a_member_the_heap_is_marked_again_and_again_beside_requests()
             throws Exception {
         String log = output("-Xlog:gc", Member.class);
@@ -68,6 +70,7 @@ final class HeapMarkingTest {
         "-XX:+DisableExplicitGC, false",
         "-XX:-ExplicitGCInvokesConcurrent, false"
     })
+    @Tag("real-time")
     void values_stay_on_the_heap_if_an_option_would_limit_or_never_free_slabs(
             String option, String allowed) throws Exception {
         assertThat(output(option, SlabsAllowed.class)).isEqualTo(allowed);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class SnapshotInS3Test {
 
     @ParameterizedTest
     @CsvSource({"restore, --data-dir, data", "status, --temp-dir, ."})
+    @Tag("real-time")
     void a_command_that_is_terminated_leaves_nothing(String command, String flag, String name)
             throws IOException, InterruptedException {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

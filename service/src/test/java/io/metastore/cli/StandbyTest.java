@@ -55,6 +55,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands of a standby, with real members. */
 @Tag("any-java")
+@Tag("real-time")
 final class StandbyTest {
     @TempDir private Path directory;
 

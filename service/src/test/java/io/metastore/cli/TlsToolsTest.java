@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -165,6 +166,7 @@ final class TlsToolsTest {
 
     /** Their requests wait for a connection, so the reason must be looked for. */
     @Test
+    @Tag("real-time")
     void requests_for_keys_name_the_remedy_too() {
         String authority = "--cacert=" + file("ca.crt");
         String place = "--endpoints=" + member.endpoint();

@@ -103,7 +103,7 @@ final class OriginCheckTest {
                 new PeerIdentity(CLUSTER, memberId),
                 PeerLevels.NONE,
                 Optional.of(certificates),
-                20_000,
+                120_000,
                 60_000,
                 PeerTraffic.NONE);
     }

@@ -26,8 +26,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("real-time")
 final class PeerTransportTest {
     private final InetSocketAddress address = TestPeers.at(Ports.next());
     private final PeerTransport one = TestPeers.transport(new PeerIdentity(CLUSTER, ONE), address);

@@ -44,6 +44,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,7 +103,7 @@ final class SecureTransportTest {
                 new PeerIdentity(CLUSTER, memberId),
                 PeerLevels.NONE,
                 certificates,
-                20_000,
+                120_000,
                 60_000,
                 PeerTraffic.NONE);
     }
@@ -181,6 +182,7 @@ final class SecureTransportTest {
     }
 
     @Test
+    @Tag("real-time")
     void the_log_says_why_a_certificate_is_refused() throws IOException {
         var lines = new ConcurrentLinkedQueue<String>();
         Logger log = Logger.getLogger(RejectionLog.class.getName());

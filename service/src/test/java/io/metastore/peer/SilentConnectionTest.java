@@ -11,9 +11,11 @@ import io.metastore.Ports;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections that die without a word, as when a firewall forgets them. */
+@Tag("real-time")
 final class SilentConnectionTest {
     private static final int SLOW_MILLIS = 2_000;
 

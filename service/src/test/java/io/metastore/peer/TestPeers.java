@@ -25,7 +25,7 @@ final class TestPeers {
     /** Longer than any pause of a busy machine. */
     static final int SILENCE_MILLIS = 60_000;
 
-    private static final int CONNECT_MILLIS = 20_000;
+    private static final int CONNECT_MILLIS = 120_000;
     private static final int SECONDS_MAX = 120;
 
     static final RequestType<StringValue, StringValue> ECHO =

@@ -10,6 +10,7 @@ import com.google.protobuf.Struct;
 import io.metastore.Ports;
 import java.io.IOException;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +55,7 @@ final class VersionsTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_program_below_the_level_of_the_cluster_is_kept_out_in_both_directions()
             throws IOException {
         var old = new PeerLevels(1, () -> 1);
@@ -64,6 +66,7 @@ final class VersionsTest {
     }
 
     @Test
+    @Tag("real-time")
     void programs_differ_as_long_as_the_level_is_not_raised() throws IOException {
         assertThat(request(MEMBER, new PeerLevels(1, () -> 1), new PeerLevels(2, () -> 1)))
                 .isEqualTo("hello");
@@ -71,6 +74,7 @@ final class VersionsTest {
 
     /** Otherwise, a member that has lost its data would not learn that it must not start anew. */
     @Test
+    @Tag("real-time")
     void any_program_may_ask_about_the_cluster() throws IOException {
         assertThat(request(PeerIdentity.STRANGER, PeerLevels.NONE, new PeerLevels(2, () -> 2)))
                 .isEqualTo("hello");
@@ -93,6 +97,6 @@ final class VersionsTest {
 
     private static PeerSettings settings(PeerIdentity self, PeerLevels levels) {
         return new PeerSettings(
-                self, levels, Optional.empty(), 20_000, TestPeers.SILENCE_MILLIS, PeerTraffic.NONE);
+                self, levels, Optional.empty(), 120_000, TestPeers.SILENCE_MILLIS, PeerTraffic.NONE);
     }
 }

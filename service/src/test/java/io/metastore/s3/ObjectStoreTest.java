@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -184,6 +185,7 @@ final class ObjectStoreTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Timeout(value = 55, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("real-time")
     void an_upload_that_the_store_stops_reading_is_sent_again(boolean tls) throws Exception {
         if (tls) {
             trust(useTls());

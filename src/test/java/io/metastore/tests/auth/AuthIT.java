@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 /** Alice may read and write below one prefix, and root may do everything, at every member. */
 @OnCluster(members = 3)
 @Tag("tenant")
+@Tag("real-time")
 final class AuthIT {
     private static final String DENIED = "etcdserver: permission denied";
     private static final String NO_USER = "etcdserver: user name is empty";

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * etcdctl and restores it to etcd.
  */
 @OnCluster(members = 1, products = Product.ETCD)
+@Tag("with-etcd")
 final class EtcdBackupIT {
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());
     private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";

@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** MetaStore converts the data directory of a real etcd that was killed under load. */
 @OnCluster(members = 1, products = Product.ETCD)
+@Tag("with-etcd")
 final class EtcdDirectoryIT {
     private static final int WRITERS = 8;
     private static final int WRITES = 2_000;

@@ -12,10 +12,12 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damaged logs. An incomplete end loses nothing, and damage in the middle is always reported. */
 @OnCluster(members = 1, products = Product.METASTORE)
+@Tag("real-time")
 final class CorruptLogIT {
     private static final int WRITES = 300;
     private static final Duration EXIT_MAX = Duration.ofSeconds(30);

@@ -20,12 +20,14 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Random;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A damaged RocksDB database. The member names the file and exits, and never serves damaged data.
  */
 @OnCluster(members = 1, products = Product.METASTORE, storages = Storage.ROCKSDB)
+@Tag("real-time")
 final class DamagedStateIT {
     private static final String TABLE = "[0-9]+\\.sst";
     private static final int TXNS = 30;

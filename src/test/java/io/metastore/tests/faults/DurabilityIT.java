@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 @OnCluster(storages = {Storage.MEMORY, Storage.MIXED})
 @Tag("java-25")
 @Tag("tenant-long")
+@Tag("real-time")
+@Tag("seeded")
 final class DurabilityIT {
     private static final int ROUNDS = Integer.getInteger("e2e.rounds", 2);
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());

@@ -7,6 +7,7 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
  * seconds to write again. etcd needs more than twenty.
  */
 @OnCluster(members = 3, products = Product.METASTORE, storages = Storage.MIXED)
+@Tag("real-time")
 final class LostConnectionsIT {
     private static final Duration BACK_MAX = Duration.ofSeconds(40);
     private static final Duration ATTEMPT = Duration.ofSeconds(1);

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Links between members are cut in one or both directions, and restored. */
 @OnCluster(members = 3, storages = Storage.MIXED)
 @Tag("tenant-long")
+@Tag("real-time")
 final class PartitionIT {
     private static final Duration ELECTION_MAX = Duration.ofSeconds(20);
     private static final Duration ATTEMPT = Duration.ofSeconds(1);

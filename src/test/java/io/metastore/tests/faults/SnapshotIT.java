@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnCluster(storages = {Storage.MEMORY, Storage.MIXED})
 @Tag("tenant-long")
+@Tag("real-time")
 final class SnapshotIT {
     private static final int WRITERS = 8;
     private static final int WRITES = 1_000;

@@ -26,10 +26,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members that are suspended with open connections (SIGSTOP) and continue later. */
 @OnCluster(members = 3, storages = Storage.MIXED)
+@Tag("real-time")
 final class StandstillIT {
     private static final Duration ELECTION_MAX = Duration.ofSeconds(15);
     private static final Duration ATTEMPT = Duration.ofSeconds(1);

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.Test;
  * the same hashes.
  */
 @OnCluster(products = Product.ETCD)
+@Tag("with-etcd")
 final class HashKvIT {
     private static final int OPERATIONS = 200;
     private static final Duration COMPACTION_MAX = Duration.ofSeconds(15);

@@ -16,10 +16,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With an address for HTTP, the others serve only gRPC. */
 @OnCluster(members = 1)
+@Tag("real-time")
 final class HttpAddressIT {
     private static final Duration SHORT = Duration.ofSeconds(5);
     private static final int OK = 200;

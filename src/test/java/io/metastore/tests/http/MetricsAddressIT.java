@@ -14,10 +14,12 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The address that serves only metrics and health. */
 @OnCluster(members = 1, products = Product.METASTORE)
+@Tag("real-time")
 final class MetricsAddressIT {
     private static final int START_MILLIS_MAX = 3_000;
     private static final byte[] REQUEST =

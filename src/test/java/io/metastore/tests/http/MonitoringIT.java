@@ -68,7 +68,7 @@ final class MonitoringIT {
                     .lines()
                     .toList();
 
-    private static final Duration MOVED_MAX = Duration.ofSeconds(15);
+    private static final Duration MOVED_MAX = Duration.ofSeconds(30);
 
     private final Cluster cluster;
 

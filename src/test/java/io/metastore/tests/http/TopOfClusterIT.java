@@ -14,6 +14,7 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One member reports what the clients of all members do, and both engines tell the space. */
@@ -28,6 +29,7 @@ final class TopOfClusterIT {
     }
 
     @Test
+    @Tag("real-time")
     void each_member_counts_its_clients_on_every_interface() {
         var unused = cluster.client().kv().put(Requests.put(KEY, "value"));
 

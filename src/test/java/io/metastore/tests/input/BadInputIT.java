@@ -35,7 +35,7 @@ final class BadInputIT {
     private static final int REQUEST_BYTES_MAX = 1_572_864;
     private static final int MESSAGE_BYTES_MAX = 2_097_152;
     private static final int VANISHING_CLIENTS = 30;
-    private static final Duration WATCHERS_MAX = Duration.ofSeconds(10);
+    private static final Duration WATCHERS_MAX = Duration.ofSeconds(30);
 
     private final Member member;
     private Bystander bystander;

@@ -17,10 +17,12 @@ import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members have a heap of 512 MiB in these tests. No client request may exhaust it. */
 @OnCluster(members = 1, products = Product.METASTORE, storages = Storage.MEMORY)
+@Tag("real-time")
 final class MemoryBoundsIT {
     private static final int VALUE_BYTES = 1_400_000;
     private static final int REFUSALS = 6;

@@ -32,6 +32,10 @@ public final class LongestFirst implements ClassOrderer {
     private static int rank(ClassDescriptor scenario) {
         int found = LONGEST.indexOf(scenario.getTestClass().getSimpleName());
         int others = SideBySide.isOnShared(scenario.getTestClass()) ? 1 : 0;
+        if (scenario.getTestClass().getSimpleName().equals("KilledFollowerIT")) {
+            // It leaves traces in the metrics and logs of the shared cluster.
+            return Integer.MAX_VALUE;
+        }
         return found >= 0 ? found : LONGEST.size() + others;
     }
 }

@@ -22,6 +22,9 @@ final class ScenarioExtension
                 AfterClassTemplateInvocationCallback {
     private static final Namespace NAMESPACE = Namespace.create(ScenarioExtension.class);
 
+    /** No pause of a busy machine causes an election, or lets a request time out. */
+    private static final String SHARED_ELECTION_MILLIS = "15000";
+
     private final Scenario scenario;
     private final Launcher own;
     private boolean hasPlace;
@@ -95,7 +98,7 @@ final class ScenarioExtension
         }
         Launcher launcher = new Launcher(scenario.setup(), "shared-" + scenario.runner());
         try {
-            return new Shared(launcher, launcher.steady().start());
+            return new Shared(launcher, launcher.start("--election-timeout", SHARED_ELECTION_MILLIS));
         } catch (RuntimeException | AssertionError e) {
             launcher.close();
             store.put(failureKey, e);

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 /** Leases expire neither early nor much too late, and not while they are renewed. */
 @OnCluster(storages = {Storage.MEMORY, Storage.MIXED})
 @Tag("tenant-long")
+@Tag("real-time")
 final class LeaseExpiryIT {
     private static final long TTL_SECONDS = 2;
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnCluster(members = 3, products = Product.METASTORE, storages = Storage.MIXED)
 @Tag("tenant-long")
+@Tag("real-time")
 final class LeaseFailoverIT {
     private static final long TTL_SECONDS = 8;
     private static final Duration TTL = Duration.ofSeconds(TTL_SECONDS);

@@ -16,6 +16,7 @@ import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
  * single test, because starting the members takes most of the time.
  */
 @OnCluster(members = 3, storages = Storage.MEMORY, products = Product.METASTORE)
+@Tag("real-time")
 final class LogIT {
 
     /** A busy machine may delay an event loop, which is not a problem of the cluster. */

@@ -21,12 +21,14 @@ import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members are added and removed while clients write. All acknowledged writes exist at the end. */
 @OnCluster(
         members = 1,
         storages = {Storage.MEMORY, Storage.ROCKSDB})
+@Tag("real-time")
 final class MembershipIT {
     private static final int WRITES = 30;
 

@@ -8,10 +8,12 @@ import io.metastore.tests.junit.OnCluster;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member that listens at several addresses for others. */
 @OnCluster(members = 1)
+@Tag("real-time")
 final class PeerAddressesIT {
     private final Launcher launcher;
 

@@ -29,10 +29,12 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members that let only those in who have a certificate of the cluster's authority. */
 @OnCluster(members = 3, products = Product.METASTORE, storages = Storage.MIXED)
+@Tag("real-time")
 final class PeerTlsIT {
     private static final Duration WRITE_MAX = Duration.ofSeconds(60);
     private static final Duration ATTEMPT = Duration.ofSeconds(2);

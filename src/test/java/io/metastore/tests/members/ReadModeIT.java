@@ -14,10 +14,12 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Linearizable reads with a leader lease, and the effect of a returning member on the leader. */
 @OnCluster(members = 3, storages = Storage.MIXED, products = Product.METASTORE)
+@Tag("real-time")
 final class ReadModeIT {
     private static final Duration ELECTION_MAX = Duration.ofSeconds(15);
     private static final Duration ATTEMPT = Duration.ofSeconds(1);

@@ -17,10 +17,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member that starts with an etcd data directory prints the command that converts it. */
 @OnCluster(members = 1, products = Product.METASTORE, storages = Storage.MEMORY)
+@Tag("real-time")
 final class EtcdDirectoryStartIT {
     /** Created by a real etcd; see the notes next to the file. */
     private static final Path FIXTURES =

@@ -18,10 +18,12 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Starts with valid and invalid settings, and stops on request. */
 @OnCluster(members = 1)
+@Tag("real-time")
 final class StartIT {
     private final Launcher launcher;
 

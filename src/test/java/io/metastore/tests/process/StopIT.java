@@ -19,10 +19,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member that is asked to stop sends its clients to the others first. */
 @OnCluster(members = 3, products = Product.METASTORE, storages = Storage.MEMORY)
+@Tag("real-time")
 final class StopIT {
     private static final int WRITERS = 4;
     private static final int WRITES = 50;

@@ -34,10 +34,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients exceed a small quota, all members raise the alarm, and the cluster recovers. */
 @OnCluster
+@Tag("real-time")
 final class QuotaIT {
     private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
     private static final long QUOTA_BYTES = 8 << 20;

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("faults")
 @OnCluster(members = 3)
+@Tag("seeded")
 final class RobustnessIT {
     private final Launcher launcher;
 

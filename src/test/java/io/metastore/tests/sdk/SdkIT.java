@@ -15,6 +15,7 @@ import io.metastore.client.Mutex;
 import io.metastore.client.Session;
 import io.metastore.client.jetcd.JetcdConnection;
 import io.metastore.client.kv.Bytes;
+import io.metastore.client.grpc.ConnectionOptions;
 import io.metastore.tests.cluster.Cluster;
 import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Program;
@@ -47,7 +48,7 @@ final class SdkIT {
     SdkIT(Cluster cluster) {
         endpoints = cluster.members().stream().map(Member::clientUrl).toArray(String[]::new);
         jetcd = Client.builder().endpoints(endpoints).build();
-        store = MetaStore.connect(endpoints);
+        store = MetaStore.connect(ConnectionOptions.of(endpoints).withTimeout(MAX));
     }
 
     @AfterEach
@@ -106,6 +107,7 @@ final class SdkIT {
     }
 
     @Test
+    @Tag("real-time")
     void an_owner_that_stood_still_knows_at_once_that_the_lock_is_lost() throws Exception {
         List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElse("java"));

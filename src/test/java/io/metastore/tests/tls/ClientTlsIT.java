@@ -38,10 +38,12 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.StandardConstants;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The way of a new user: create certificates, start a member with them, connect, renew them. */
 @OnCluster(members = 1, storages = Storage.MEMORY, products = Product.METASTORE)
+@Tag("real-time")
 final class ClientTlsIT {
     private static final Duration RENEWAL_MAX = Duration.ofSeconds(60);
 

@@ -25,12 +25,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Saves a snapshot and restores it to a new cluster with all revisions. */
 @OnCluster(
         products = Product.METASTORE,
         storages = {Storage.MEMORY, Storage.MIXED})
+@Tag("real-time")
 final class BackupIT {
     /** Created by a real etcd; see the notes next to the file. */
     private static final Path ETCD_SNAPSHOT =

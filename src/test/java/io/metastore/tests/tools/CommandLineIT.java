@@ -13,11 +13,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for keys, with MetaStore and with etcd. */
 @OnCluster(members = 1, storages = Storage.MEMORY)
+@Tag("real-time")
+@Tag("with-etcd")
 final class CommandLineIT {
     private static final Duration TOOL_MAX = Duration.ofSeconds(60);
 

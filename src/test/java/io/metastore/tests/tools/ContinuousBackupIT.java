@@ -53,6 +53,8 @@ import org.junit.jupiter.api.Test;
  */
 @OnCluster(members = 1, storages = Storage.MEMORY)
 @Tag("older-etcd")
+@Tag("real-time")
+@Tag("with-etcd")
 final class ContinuousBackupIT {
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());
     private static final int KILLS = Boolean.getBoolean("tests.full") ? 10 : 1;

@@ -16,10 +16,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member starts with all documented settings at once, from each source of settings. */
+@Tag("real-time")
 final class EverySettingIT {
     private static final Duration START_MAX = Duration.ofSeconds(120);
 

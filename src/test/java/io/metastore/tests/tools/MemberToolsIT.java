@@ -13,10 +13,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The member commands, with MetaStore and with etcd. */
 @OnCluster(members = 1, storages = Storage.MEMORY)
+@Tag("real-time")
+@Tag("with-etcd")
 final class MemberToolsIT {
     private static final String TIMEOUT = "30s";
     private static final Duration CHANGE_MAX = Duration.ofSeconds(60);

@@ -16,10 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commands that need HTTP, with a member whose endpoint serves only gRPC. */
 @OnCluster(members = 1, storages = Storage.MEMORY, products = Product.METASTORE)
+@Tag("real-time")
 final class SeparateHttpIT {
     private static final Duration TOOL_MAX = Duration.ofSeconds(60);
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 /** A standby of a real MetaStore or etcd, with the commands as processes. */
 @OnCluster(members = 1, storages = Storage.MEMORY)
 @Tag("operations")
+@Tag("with-etcd")
 final class StandbyIT {
     private final Launcher launcher;
     private final Path scratch;

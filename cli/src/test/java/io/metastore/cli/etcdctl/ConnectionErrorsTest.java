@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,7 @@ class ConnectionErrorsTest {
     }
 
     @Test
+    @Tag("real-time")
     void an_unknown_host_is_named_without_a_stack_trace() {
         etcdctl.run("get", "key", "--endpoints=host.invalid:2379", "--command-timeout=100ms");
 

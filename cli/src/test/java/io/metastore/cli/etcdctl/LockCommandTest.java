@@ -25,9 +25,11 @@ import io.metastore.api.mvccpb.KeyValue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Locks and elections, with a member that loses leases. */
+@Tag("real-time")
 class LockCommandTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("name/1");
 

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +159,7 @@ class MoreCommandsTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_member_that_is_silent_at_the_sign_in_does_not_hide_the_others() throws Exception {
         server.reply("Auth/Authenticate", AuthenticateResponse.getDefaultInstance());
         server.reply("Maintenance/Status", StatusResponse.newBuilder().setVersion("3.7.0").build());

@@ -26,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,6 +105,7 @@ final class NextMemberTest {
 
     @ParameterizedTest
     @CsvSource({"export,k2", "lease keep-alive 7,expired or revoked"})
+    @Tag("real-time")
     void a_command_outlives_its_member(String command, String end) {
         try (var one = member("one");
                 var two = member("two")) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections to a member that requires certificates, by its address. */
@@ -103,6 +104,7 @@ final class GrpcMemberCallsTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_program_without_the_admin_service_is_of_level_0() {
         MemberAddress address = address(authority, HOST);
         reach(address);
@@ -112,6 +114,7 @@ final class GrpcMemberCallsTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_member_that_waits_for_a_majority_differs_from_one_that_is_gone() {
         MemberAddress address = address(authority, HOST);
         reach(address);

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the status says about a continuous backup whose agent is simulated. */
+@Tag("real-time")
 final class ContinuousStatusTest extends ReconcilerFixture {
     private static final ContinuousStatus STORED =
             new ContinuousStatus("pvc://backups/demo-continuous", "2026-01-01T00:00:07Z", null);

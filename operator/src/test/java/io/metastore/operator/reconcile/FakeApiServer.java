@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 final class FakeApiServer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int NOT_FOUND = 404;
+    private static final int HANG_MILLIS = 120_000;
 
     static {
         // Otherwise, each response waits for a delayed acknowledgement of its headers.
@@ -45,6 +46,8 @@ final class FakeApiServer implements AutoCloseable {
         return new ConfigBuilder()
                 .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
                 .withRequestRetryBackoffLimit(0)
+                .withConnectionTimeout(HANG_MILLIS)
+                .withRequestTimeout(HANG_MILLIS)
                 .build();
     }
 

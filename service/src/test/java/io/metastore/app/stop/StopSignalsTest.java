@@ -10,9 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends signals to another process, because they would end this one. */
+@Tag("real-time")
 final class StopSignalsTest {
     private static final int END_SECONDS_MAX = 60;
 

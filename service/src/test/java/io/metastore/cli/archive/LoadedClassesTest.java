@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A short command mostly loads classes. Their number tells how fast it starts, and does not depend
  * on the machine.
  */
+@Tag("real-time")
 class LoadedClassesTest {
     private static final int CLASSES_MAX = 1_550;
     private static final Pattern OF_JAVA = Pattern.compile(" (javax?|jdk|sun|com\\.sun)\\.");

@@ -7,6 +7,7 @@ import io.metastore.node.SoloMember;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The commands for settings with a real member, which has no file. */
@@ -54,6 +55,7 @@ final class SettingsCommandsTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_member_that_cannot_be_reached_is_named_with_the_cause() throws Exception {
         try (var closed = new Socket()) {
             closed.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));

@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process of its own, killed while it restores and flushes: a state is there as a whole. */
+@Tag("real-time")
 class RestoreKillTest {
     private static final int KILLS = Seeds.areMany() ? 20 : 4;
     private static final int ROWS = 300;

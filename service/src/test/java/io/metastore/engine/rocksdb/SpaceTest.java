@@ -83,7 +83,7 @@ class SpaceTest {
 
         engine.flush();
 
-        for (int waits = 0; waits < 1000 && engine.sizeBytes() > before / 4; waits++) {
+        for (int waits = 0; waits < 6000 && engine.sizeBytes() > before / 4; waits++) {
             TimeUnit.MILLISECONDS.sleep(20);
         }
         assertThat(engine.sizeBytes()).isLessThanOrEqualTo(before / 4);

@@ -13,8 +13,10 @@ import io.metastore.node.SoloMember;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Origin;
 import io.metastore.node.kv.RangePieces;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("real-time")
 final class CountedReadsTest {
     /** On a busy machine, an interval may end before the reads do. */
     private static final int ATTEMPTS_MAX = 50;

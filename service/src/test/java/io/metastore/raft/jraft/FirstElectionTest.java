@@ -6,6 +6,7 @@ import io.metastore.Eventually;
 import io.metastore.raft.Peer;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ class FirstElectionTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_new_cluster_elects_the_lowest_id_without_waiting_for_a_timeout() {
         try (var group = group().start()) {
             TestMember first = group.members().get(0);
@@ -30,6 +32,7 @@ class FirstElectionTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_majority_is_enough_whenever_it_is_there() {
         try (var group = group()) {
             TestMember first = group.members().get(0).start();

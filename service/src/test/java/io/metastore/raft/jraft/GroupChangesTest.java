@@ -11,9 +11,11 @@ import io.metastore.raft.Peer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("real-time")
 final class GroupChangesTest {
     private static final int ELECTION_MILLIS = 3_000;
 

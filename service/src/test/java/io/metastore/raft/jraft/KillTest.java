@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member in its own process, killed while it acknowledges entries. */
+@Tag("real-time")
 class KillTest {
     private static final int ACKNOWLEDGED = 150;
     private static final String MARK = "acknowledged ";

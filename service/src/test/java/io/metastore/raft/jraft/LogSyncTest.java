@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.Statistics;
@@ -81,6 +82,7 @@ class LogSyncTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_bare_majority_syncs_on_every_member() {
         try (TestGroup group = group(3)) {
             TestMember first = group.leader();

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A machine between the members forgets all connections without a word to either end. To repeat
  * that, set {@code -Dtests.rounds=100}.
  */
+@Tag("real-time")
 final class LostConnectionsTest {
     private static final int ROUNDS = Integer.getInteger("tests.rounds", 1);
     private static final int SILENCE_MILLIS = 2_000;

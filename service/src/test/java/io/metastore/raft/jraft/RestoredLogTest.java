@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ class RestoredLogTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
+    @Tag("real-time")
     void members_restored_from_the_same_state_agree(int size) throws IOException {
         List<Peer> peers = TestGroup.peers(size);
         List<TestMember> members = new ArrayList<>();

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -132,6 +133,7 @@ final class StrangersTest {
     }
 
     @Test
+    @Tag("real-time")
     void who_is_no_member_is_not_heard() {
         for (Message request : requests(7)) {
             assertThat(refusal(new PeerIdentity(TestMember.GROUP, 7), request))
@@ -149,6 +151,7 @@ final class StrangersTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_member_is_refused_with_an_absurd_term() {
         for (Message request : requests(member.id())) {
             assertThat(refusal(new PeerIdentity(TestMember.GROUP, member.id()), request))
@@ -157,6 +160,7 @@ final class StrangersTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_member_cannot_speak_for_another() {
         PeerIdentity self = new PeerIdentity(TestMember.GROUP, member.id());
         assertThat(requests(7))
@@ -169,6 +173,7 @@ final class StrangersTest {
 
     /** Three lengths whose sum overflows ended the process of an earlier transport. */
     @Test
+    @Tag("real-time")
     void garbage_closes_its_connection_alone() throws IOException {
         try (var socket =
                 new Socket(InetAddress.getLoopbackAddress(), member.config().listenPort())) {

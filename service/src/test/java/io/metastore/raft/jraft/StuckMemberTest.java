@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ final class StuckMemberTest {
     @TempDir Path directory;
 
     @Test
+    @Tag("real-time")
     void a_leader_whose_apply_thread_is_stuck_shows_it_and_can_hand_over() {
         var mayApply = new CompletableFuture<Void>();
         try (TestGroup group = new TestGroup(directory, 3).start()) {
@@ -73,6 +75,7 @@ final class StuckMemberTest {
     }
 
     @Test
+    @Tag("real-time")
     void the_others_elect_a_leader_when_theirs_stands_aside() {
         try (TestGroup group = new TestGroup(directory, 3, 1000, 50).start()) {
             TestMember silent = group.leader();

@@ -9,6 +9,7 @@ import io.metastore.query.Query;
 import io.metastore.rest.RestFixture;
 import java.net.http.HttpResponse;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -33,6 +34,7 @@ final class BrowseEndpointsTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_search_names_its_index() throws Exception {
         REST.put("/kv/i/a", "{\"n\":1}");
         REST.put("/kv/i/b", "{\"n\":2}");
@@ -90,6 +92,7 @@ final class BrowseEndpointsTest {
     }
 
     @Test
+    @Tag("real-time")
     void changes_and_texts_are_found() throws Exception {
         long from = revision(REST.put("/kv/f/needle", "x"));
         REST.put("/kv/f/hay", "has a needle");
@@ -105,6 +108,7 @@ final class BrowseEndpointsTest {
     }
 
     @Test
+    @Tag("real-time")
     void the_pages_of_a_query_are_at_one_revision() throws Exception {
         REST.put("/kv/q/0", "text");
         REST.put("/kv/q/1", "k8s:enc:x");
@@ -128,6 +132,7 @@ final class BrowseEndpointsTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_page_counts_what_it_could_not_read_completely() throws Exception {
         // A pod that has only field 15, which pods lack.
         REST.put("/kv/u/pod", "k8s\0\n\t\n\2v1\22\3Pod\22\2x\1");

@@ -10,6 +10,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -19,6 +20,7 @@ final class TopResourceTest {
     private static final int ATTEMPTS_MAX = 20;
 
     @Test
+    @Tag("real-time")
     void writes_lists_and_events_over_http_are_counted_for_their_client() throws Exception {
         JsonNode top;
         var watch = REST.http().request("/api/v1/watch?prefix=top/").build();

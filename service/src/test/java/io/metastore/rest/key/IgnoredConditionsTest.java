@@ -102,7 +102,7 @@ final class IgnoredConditionsTest {
 
     @Test
     void parameters_count_beside_a_value_in_json() throws Exception {
-        var put = REST.json("PUT", "/api/v1/keys/leased?ttl=30", "{\"value\":\"1\"}");
+        var put = REST.json("PUT", "/api/v1/keys/leased?ttl=600", "{\"value\":\"1\"}");
         assertThat(put.statusCode()).isEqualTo(201);
         assertThat(REST.get("/kv/leased").headers().firstValue("Metastore-Lease")).isPresent();
         var twice = REST.json("PUT", "/api/v1/keys/leased?ttl=30", "{\"value\":\"1\",\"ttl\":9}");

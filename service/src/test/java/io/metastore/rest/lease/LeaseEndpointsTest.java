@@ -8,6 +8,7 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -92,6 +93,7 @@ final class LeaseEndpointsTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_repeated_request_for_less_than_the_shortest_time_gets_the_same_lease() throws Exception {
         var first = grant("{\"ttl\":-1}", "short");
 

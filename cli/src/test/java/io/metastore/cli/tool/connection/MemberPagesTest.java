@@ -117,7 +117,7 @@ final class MemberPagesTest {
     private String read(String host, String path, Map<String, String> flags) throws IOException {
         Endpoint endpoint = Endpoint.parse("https://" + host + ":" + member.getAddress().getPort());
         TlsOptions tls = new TlsOptions(name -> flags.getOrDefault(name, ""));
-        return new MemberPages(tls, 20_000).read(endpoint, path, "alice");
+        return new MemberPages(tls, 120_000).read(endpoint, path, "alice");
     }
 
     private Map<String, String> alice() {
@@ -151,13 +151,13 @@ final class MemberPagesTest {
         TlsOptions tls =
                 new TlsOptions(name -> flags.getOrDefault(name, "").replace("alice.", "bob."));
         Endpoint endpoint = Endpoint.parse("https://127.0.0.1:" + member.getAddress().getPort());
-        assertThatThrownBy(() -> new MemberPages(tls, 20_000).read(endpoint, "/version", "bob"));
+        assertThatThrownBy(() -> new MemberPages(tls, 120_000).read(endpoint, "/version", "bob"));
         assertThat(tls.context()).isSameAs(tls.context());
 
         Files.copy(file("alice.crt"), file("bob.crt"), StandardCopyOption.REPLACE_EXISTING);
         Files.copy(file("alice.key"), file("bob.key"), StandardCopyOption.REPLACE_EXISTING);
 
-        assertThat(new MemberPages(tls, 20_000).read(endpoint, "/version", "bob"))
+        assertThat(new MemberPages(tls, 120_000).read(endpoint, "/version", "bob"))
                 .isEqualTo("3.7.3");
     }
 

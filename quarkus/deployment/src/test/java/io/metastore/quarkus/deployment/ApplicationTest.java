@@ -10,12 +10,14 @@ import io.smallrye.health.SmallRyeHealthReporter;
 import jakarta.inject.Inject;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An application without any settings for the store gets a member, and works with it. */
 @Timeout(ApplicationTest.SECONDS_MAX)
+@Tag("real-time")
 final class ApplicationTest {
     static final int SECONDS_MAX = 300;
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * finds exactly the state after some batch, and none before the last acknowledged flush. More
  * kills: {@code -De2e.kills=500}; the same victims again: {@code -De2e.seed=S}.
  */
+@Tag("real-time")
 final class EngineKillTest {
     private static final int KILLS = Integer.getInteger("e2e.kills", 12);
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());

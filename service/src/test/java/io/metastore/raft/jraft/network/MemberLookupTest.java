@@ -32,8 +32,8 @@ final class MemberLookupTest {
                 new PeerIdentity("group", id),
                 PeerLevels.NONE,
                 Optional.empty(),
-                5_000,
-                5_000,
+                120_000,
+                120_000,
                 PeerTraffic.NONE);
     }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -39,6 +40,7 @@ class LibrarySettingsTest {
     /** A killed process cannot remove its own copy. */
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("real-time")
     void the_native_library_of_the_log_is_the_one_that_all_processes_share() throws Exception {
         assertThat(outputOf(Mapped.class))
                 .contains("/" + Environment.getJniLibraryFileName("rocksdbjni"));
@@ -53,6 +55,7 @@ class LibrarySettingsTest {
     }
 
     @Test
+    @Tag("real-time")
     void a_leader_does_not_keep_the_buffers_of_entries_that_it_has_sent() throws Exception {
         assertThat(outputOf(Recycling.class)).contains("kept=false");
     }

@@ -1,0 +1,231 @@
+"""Runs the tiers of .ci/run or .ci/long. Each is a shell function tier_NAME, and the comment above it describes it."""
+
+import argparse
+import contextlib
+import ctypes
+import dataclasses
+import json
+import os
+import re
+import resource
+import signal
+import subprocess
+import sys
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+BUILD = "build"
+"""The tier whose results all later ones use."""
+
+LANES = 2
+"""How many tiers run at once if their first line ends with "# shares". All others have the machine for themselves."""
+
+PR_SET_CHILD_SUBREAPER = 36
+
+
+@dataclasses.dataclass(frozen=True)
+class Tier:
+    name: str
+    description: str
+    shares: bool
+
+
+@dataclasses.dataclass(frozen=True)
+class Result:
+    passed: bool
+    seconds: float
+    cpu_seconds: float
+
+
+def read_tiers(script: Path) -> list[Tier]:
+    found = re.findall(r"(?m)^# (.*)\ntier_([\w-]+)\(\) \{( # shares)?$", script.read_text())
+    defined = re.findall(r"(?m)^tier_([\w-]+)", script.read_text())
+    if unread := set(defined) - {name for _, name, _ in found}:
+        sys.exit(f"{script}: write a comment and then \"tier_NAME() {{\" for {', '.join(sorted(unread))}")
+    return [Tier(name, description, bool(shares)) for description, name, shares in found]
+
+
+class History:
+    """When each tier last passed on this machine, and how long that took. It outlasts a checkout."""
+
+    def __init__(self, script: Path) -> None:
+        cache = Path(os.environ.get("METASTORE_TOOLS") or Path.home() / ".cache/metastore")
+        self.file = cache / f"ci-{script.name}.json"
+
+    def read(self) -> dict[str, tuple[float, float]]:
+        try:
+            return {name: (float(at), float(took)) for name, (at, took) in json.loads(self.file.read_text()).items()}
+        except FileNotFoundError:
+            return {}
+        except (ValueError, TypeError, AttributeError) as error:
+            print(f"{self.file} is damaged, so all tiers count as never run: {error}", file=sys.stderr)
+            return {}
+
+    def add(self, name: str, seconds: float) -> None:
+        self.file.parent.mkdir(parents=True, exist_ok=True)
+        unfinished = self.file.with_suffix(f".{os.getpid()}")
+        unfinished.write_text(json.dumps(self.read() | {name: (time.time(), seconds)}))
+        unfinished.replace(self.file)
+
+
+def longest_waiting(tiers: list[Tier], passed: dict[str, tuple[float, float]], left: Callable[[], float]) -> Iterator[Tier]:
+    """Those that fit into the time that is left. The first one always runs, or a long tier would wait for ever."""
+    for place, tier in enumerate(sorted(tiers, key=lambda one: passed.get(one.name, (0, 0))[0])):
+        took = passed.get(tier.name, (0, 0))[1]
+        if place == 0 or took < left():
+            yield tier
+
+
+def supervise(script: Path, tier: Tier) -> int:
+    """Runs a tier below this process, which adopts all that the tier starts: so their CPU time counts, and none stays."""
+    ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
+    shell = subprocess.Popen(["bash", script], env=os.environ | {"CI_TIER": tier.name}, stdin=subprocess.DEVNULL)
+    # The traps of a tier's scripts remove mounts and files. They get the time for it.
+    signal.signal(signal.SIGINT, signal.SIG_IGN)
+    signal.signal(signal.SIGTERM, lambda *_: os.killpg(0, signal.SIGINT))
+    while (ended := os.wait())[0] != shell.pid:
+        pass
+    while left := children():
+        for pid in left:
+            os.kill(pid, signal.SIGKILL)
+            os.waitpid(pid, 0)
+    return 1 if ended[1] else 0
+
+
+def children() -> list[int]:
+    found = []
+    for stat in Path("/proc").glob("[0-9]*/stat"):
+        with contextlib.suppress(OSError):
+            if int(stat.read_bytes().rpartition(b")")[2].split()[1]) == os.getpid():
+                found.append(int(stat.parent.name))
+    return found
+
+
+class Run:
+    """The tiers that are under way, and the results of those that have ended."""
+
+    def __init__(self, script: Path) -> None:
+        self.script, self.history, self.began = script, History(script), time.monotonic()
+        self.running: dict[int, tuple[Tier, float, Path | None]] = {}
+        self.results: dict[str, Result] = {}
+
+    def elapsed(self) -> float:
+        return time.monotonic() - self.began
+
+    def start(self, tier: Tier, shares: bool) -> None:
+        """Returns when the tier has ended, or if it shares the machine, when another one can start."""
+        if not shares:
+            self.finish()
+        log = Path("target/ci") / f"{tier.name}.log" if shares else None
+        print(f"\n== {tier.name} starts at {self.elapsed():.0f} s{f', with its output in {log}' if log else ''}: {tier.description}",
+              flush=True)
+        if log:
+            log.parent.mkdir(parents=True, exist_ok=True)
+        if (pid := os.fork()) == 0:
+            status = 1
+            try:
+                os.setpgid(0, 0)
+                if log:
+                    os.dup2(os.open(log, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_APPEND, 0o644), 1)
+                    os.dup2(1, 2)
+                status = supervise(self.script, tier)
+            finally:
+                os._exit(status)
+        self.running[pid] = (tier, self.elapsed(), log)
+        self.finish(all_but=LANES - 1 if shares else 0)
+
+    def finish(self, all_but: int = 0) -> None:
+        while len(self.running) > all_but:
+            self.record(*os.wait4(-1, 0))
+
+    def record(self, pid: int, status: int, usage: resource.struct_rusage) -> None:
+        tier, began, log = self.running.pop(pid)
+        result = self.results[tier.name] = Result(status == 0, self.elapsed() - began, usage.ru_utime + usage.ru_stime)
+        if log:
+            print(f"\n== the output of {tier.name}\n{log.read_text(errors='replace')}", end="")
+        print(f"== {tier.name} {'passed' if result.passed else 'FAILED'} in {result.seconds:.0f} s, "
+              f"with {result.cpu_seconds:.0f} s of CPU time", flush=True)
+        if result.passed:
+            self.history.add(tier.name, result.seconds)
+
+    def interrupt(self) -> None:
+        for pid in self.running:
+            os.kill(pid, signal.SIGTERM)
+        self.finish()
+
+    def report(self, wanted: list[Tier]) -> bool:
+        """Prints the table, and returns whether all tiers have run and passed."""
+        print(f"\n{'seconds':>8} {'CPU':>6}  tier")
+        for name, result in self.results.items():
+            print(f"{result.seconds:8.0f} {result.cpu_seconds:6.0f}  {name}{'' if result.passed else ': FAILED'}")
+        print(f"{self.elapsed():8.0f} {sum(one.cpu_seconds for one in self.results.values()):6.0f}  all")
+        failed = [name for name, result in self.results.items() if not result.passed]
+        missing = [tier.name for tier in wanted if tier.name not in self.results]
+        if missing:
+            print(f"not run: {' '.join(missing)}")
+        if failed:
+            print(f"to repeat what has failed: {self.script} {' '.join(failed)}")
+        return not failed and not missing
+
+
+def seconds(text: str) -> int:
+    if not (match := re.fullmatch(r"([1-9]\d*)([smh])", text)):
+        raise argparse.ArgumentTypeError(f'"{text}" is no duration such as 30m or 2h')
+    return int(match[1]) * {"s": 1, "m": 60, "h": 3600}[match[2]]
+
+
+def listing(tiers: list[Tier]) -> str:
+    return "\n".join(f"{tier.name:<14} {tier.description}" for tier in tiers)
+
+
+def parse(script: Path, tiers: list[Tier], arguments: list[str]) -> argparse.Namespace:
+    about = "\n".join(line[2:] for line in script.read_text().split("\nset ")[0].splitlines()[1:])
+    parser = argparse.ArgumentParser(prog=str(script), description=about, epilog=listing(tiers),
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("tiers", nargs="*", metavar="TIER", help="all by default")
+    parser.add_argument("--list", action="store_true", help="print the tiers")
+    parser.add_argument("--built", action="store_true", help=f"leave out the tier {BUILD}, because the sources have not changed since it ran")
+    parser.add_argument("--for", dest="seconds", type=seconds, metavar="DURATION",
+                        help="run the tiers that have not passed on this machine for the longest time, for about as long, such as 30m")
+    options = parser.parse_intermixed_args(arguments)
+    if unknown := set(options.tiers) - {tier.name for tier in tiers}:
+        parser.error(f"there is no tier {', '.join(sorted(unknown))}. These exist:\n{listing(tiers)}")
+    return options
+
+
+def main(script: Path, arguments: list[str]) -> bool:
+    tiers = read_tiers(script)
+    options = parse(script, tiers, arguments)
+    if options.list:
+        print(listing(tiers))
+        return True
+    build = next(tier for tier in tiers if tier.name == BUILD)
+    named = [tier for tier in tiers if tier.name in options.tiers] or tiers
+    early = [tier for tier in named if tiers.index(tier) < tiers.index(build)]
+    late = [tier for tier in named if tiers.index(tier) > tiers.index(build)]
+    if (late and not options.built) or BUILD in options.tiers:
+        early.append(build)
+
+    run, wanted = Run(script), early + ([] if options.seconds else late)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    try:
+        for tier in early:
+            run.start(tier, tier.shares and len(named) > 1)
+        run.finish()
+        if build not in early or run.results[BUILD].passed:
+            chosen = longest_waiting(late, run.history.read(), lambda: options.seconds - run.elapsed()) if options.seconds else late
+            for tier in chosen:
+                run.start(tier, tier.shares and len(late) > 1)
+            run.finish()
+    except KeyboardInterrupt:
+        run.interrupt()
+        run.report(wanted)
+        return False
+    if options.seconds and (waiting := [tier.name for tier in late if tier.name not in run.results]):
+        print(f"\nleft for another time: {' '.join(waiting)}")
+    return run.report(wanted)
+
+
+if __name__ == "__main__":
+    sys.exit(0 if main(Path(sys.argv[1]), sys.argv[2:]) else 1)

@@ -1,0 +1,109 @@
+"""Runs the runner of .ci on tiers of a few lines."""
+
+import json
+import os
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+RUNNER = Path(__file__).resolve().parents[3] / ".ci/runner.py"
+
+
+class RunnerTest(unittest.TestCase):
+    def setUp(self) -> None:
+        directory = tempfile.TemporaryDirectory()
+        self.addCleanup(directory.cleanup)
+        self.home = Path(directory.name)
+
+    def write(self, shared: tuple[str, ...] = (), **tiers: str) -> None:
+        functions = "".join(f"# About {name}.\ntier_{name}() {{{' # shares' * (name in shared)}\necho {name} >>ran\n{body}\n}}\n"
+                            for name, body in tiers.items())
+        (self.home / "gate").write_text(f'#!/bin/bash\n# A gate.\nset -e\n{functions}"tier_$CI_TIER"\n')
+
+    def start(self, *arguments: str) -> subprocess.Popen[str]:
+        (self.home / "ran").write_text("")
+        return subprocess.Popen([sys.executable, RUNNER, "gate", *arguments], cwd=self.home, text=True, stdout=subprocess.PIPE,
+                                stderr=subprocess.STDOUT, env=os.environ | {"METASTORE_TOOLS": str(self.home)})
+
+    def gate(self, *arguments: str, status: int = 0) -> list[str]:
+        """Returns the tiers that have run."""
+        process = self.start(*arguments)
+        self.output = process.communicate(timeout=120)[0]
+        self.assertEqual(process.returncode, status, self.output)
+        return (self.home / "ran").read_text().split()
+
+    def passed(self, **tiers: tuple[int, int]) -> None:
+        (self.home / "ci-gate.json").write_text(json.dumps(tiers))
+
+    def test_a_failure_ends_its_tier_and_hides_no_other(self) -> None:
+        self.write(cheap="false; echo on >>ran", build="", last="")
+        self.assertEqual(self.gate(status=1), ["cheap", "build", "last"])
+        self.assertIn("to repeat what has failed: gate cheap\n", self.output)
+
+    def test_what_needs_a_failed_build_is_named(self) -> None:
+        self.write(build="false", last="")
+        self.assertEqual(self.gate(status=1), ["build"])
+        self.assertIn("not run: last", self.output)
+
+    def test_one_tier_runs_alone_with_the_build_if_it_needs_it(self) -> None:
+        self.write(cheap="", build="", one="", two="")
+        self.assertEqual(self.gate("cheap"), ["cheap"])
+        self.assertEqual(self.gate("two"), ["build", "two"])
+        self.assertEqual(self.gate("two", "--built", "one"), ["one", "two"])
+
+    def test_mistakes_run_nothing(self) -> None:
+        self.write(build="", one="")
+        for arguments, message in ((["eno"], "there is no tier eno"), (["--for", "30"], "such as 30m")):
+            self.assertEqual(self.gate(*arguments, status=2), [])
+            self.assertIn(message, self.output)
+
+    def test_a_tier_that_cannot_be_read_is_not_passed_over(self) -> None:
+        self.write(build="")
+        with (self.home / "gate").open("a") as gate:
+            gate.write("tier_late() { false; }\n")
+        self.assertEqual(self.gate(status=1), [])
+        self.assertIn("for late", self.output)
+
+    def test_two_tiers_share_the_machine_and_others_wait_for_both(self) -> None:
+        self.write(("one", "two"), build="", one="until [ -e two ]; do sleep 0.01; done; sleep 0.2; touch one; echo said",
+                   two="touch two; exit 3", alone="[ -e one ]")
+        self.gate(status=1)
+        self.assertIn("== the output of one\nsaid\n== one passed", self.output)
+        self.assertIn("to repeat what has failed: gate two\n", self.output)
+
+    def test_what_a_tier_leaves_behind_counts_and_ends(self) -> None:
+        burn = "import os, time\nwhile time.process_time() < 1: pass\nprint(os.getpid(), flush=True)\ntime.sleep(600)"
+        self.write(build=f"(setsid {sys.executable} -c '{burn}' >pid &); until [ -s pid ]; do sleep 0.1; done")
+        self.gate("build")
+        self.assertRegex(self.output, r"passed in \d+ s, with [1-9] s of CPU time")
+        self.assertFalse(Path("/proc", (self.home / "pid").read_text().strip()).exists())
+
+    def test_an_interrupted_run_fails_and_lets_the_tier_clean_up(self) -> None:
+        self.write(build="trap 'touch clean' EXIT; touch begun; for i in {1..6000}; do sleep 0.1; done", last="")
+        process = self.start()
+        while not (self.home / "begun").exists():
+            time.sleep(0.01)
+        process.send_signal(signal.SIGTERM)
+        self.assertIn("not run: last", process.communicate(timeout=120)[0])
+        self.assertEqual(process.returncode, 1)
+        self.assertTrue((self.home / "clean").exists())
+
+    def test_a_limited_run_takes_what_has_waited_longest_and_fits(self) -> None:
+        self.write(build="", recent="", old="", hour="", never="")
+        self.passed(recent=(3, 60), hour=(1, 3600), old=(2, 60))
+        self.assertEqual(self.gate("--for", "30m"), ["build", "never", "old", "recent"])
+        self.assertIn("left for another time: hour", self.output)
+        self.assertEqual(self.gate("--for", "30m")[:2], ["build", "hour"])
+
+    def test_a_tier_that_has_failed_comes_first_again(self) -> None:
+        self.write(build="", good="", bad="false")
+        self.gate(status=1)
+        self.assertEqual(self.gate("--for", "1h", "--built", status=1), ["bad", "good"])
+
+
+if __name__ == "__main__":
+    unittest.main()
