@@ -12,6 +12,7 @@ import concurrent.futures
 import http.client
 import json
 import os
+import select
 import ssl
 import sys
 import threading
@@ -47,6 +48,12 @@ class Gone(Failure):
     """The revision a watch wanted to start from is no longer there (410)."""
 
 
+def _has_input(sock):
+    poll = select.poll()
+    poll.register(sock, select.POLLIN)
+    return bool(poll.poll(0))
+
+
 class Api:
     """Requests to one API server; safe for use by several threads."""
 
@@ -65,6 +72,9 @@ class Api:
         connection = getattr(self._local, "connection", None)
         if connection is None:
             connection = self._local.connection = self.connect()
+        elif connection.sock and _has_input(connection.sock):
+            # The server has closed it while it was idle. The request opens it again, so none is sent twice.
+            connection.close()
         target = path + ("?" + urllib.parse.urlencode(query) if query else "")
         text = None if body is None else json.dumps(body).encode()
         try:

@@ -215,9 +215,6 @@ class Moves:
 
     def check(self) -> None:
         with Step("each write has had its event, and the API server has listed nothing again"):
-            # The API server may have closed this thread's idle connection.
-            with contextlib.suppress(OSError):
-                self.api.call("GET", "/readyz")
             self.workload.check()
             now = cache_fills(self.api)
             expect("caches that were filled again", [labels for labels in self.fills if now[labels] != self.fills[labels]], [])

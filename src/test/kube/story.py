@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import math
 import threading
 import time
@@ -71,9 +70,6 @@ def tell(api: Api, restore: Callable[[int], None]) -> None:
     informer.await_names([])
     restore(good)
     informer.await_names(NAMES)
-    with contextlib.suppress(OSError):
-        # The server may have closed the idle connection during a slow restore.
-        api.get(path)
     found = api.get(path)["items"]
     if list(map(objects.fingerprint, found)) != list(map(objects.fingerprint, created)):
         raise Failure("the restored objects have another uid or resourceVersion")

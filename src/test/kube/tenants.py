@@ -3,7 +3,6 @@
     tenants.py METASTORE DIRECTORY URL_OF_ACME URL_OF_GLOBEX
 """
 
-import contextlib
 import json
 import subprocess
 import sys
@@ -63,9 +62,6 @@ def main() -> None:
         expect("acme has listed its config maps again", any('"configmaps"' in one for one in refilled(acme, fills[acme])), True)
     with Step("globex has had no failed write, has watched every event once and in order, and has listed nothing again") as step:
         workload.go_on()
-        with contextlib.suppress(OSError):
-            # During a slow restore, the server closes the idle connection of this thread. The writers have their own.
-            globex.get(SHOP)
         workload.check()
         expect("failed writes of globex", workload.failed, [])
         expect("caches that globex has filled again", refilled(globex, fills[globex]), [])
