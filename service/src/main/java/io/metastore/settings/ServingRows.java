@@ -14,7 +14,7 @@ final class ServingRows {
             advertise-client-urls|urls|http://localhost:2379|EFFECTIVE|URLs at which clients reach this member, shown in the member list. Required when listen-client-urls is given.
             listen-peer-urls|urls|http://localhost:2380|EFFECTIVE|URLs to accept other members on. The host must be an IP address or localhost.
             heartbeat-interval|int 1 50000|100|EFFECTIVE|Milliseconds between heartbeats of the leader.
-            election-timeout|int 1|1000|EFFECTIVE|Milliseconds without a leader before a member starts an election: at least 5 heartbeat intervals, at most 50000.
+            election-timeout|int 1|1000|EFFECTIVE|Milliseconds without a leader before a member starts an election: at least 5 heartbeat intervals, at most 50000. Above 1000, it also lengthens the limits at which a slow or stuck member is not ready and gives up the lead.
             snapshot-count|int 1|10000|EFFECTIVE|Number of Raft log entries after which the member takes a snapshot and truncates the log. A store of more than 32 MiB waits for a longer log: with --storage rocksdb, for five times as many entries.
             snapshot-catchup-entries|int 0 2147483647|5000|ACCEPTED|The log always keeps all entries since the previous snapshot.
             config-file|path||EFFECTIVE|YAML file with etcd's keys. When it is given, the server ignores its other flags and variables.

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A leader half works. The election timeout is longer than the time that the others may lose, so
- * only the leader itself can make room for another.
+ * A leader half works. The promised time is that for the default election timeout, so a counter
+ * must show that the leader itself has made room for another.
  */
 @OnCluster(members = 3, storages = Storage.MIXED, products = Product.METASTORE)
 @Tag("sick-member")
@@ -40,6 +40,7 @@ final class SickMemberIT {
     private static final Duration RECOVERY_MAX = Duration.ofSeconds(5);
     private static final Duration WAIT_MAX = Duration.ofSeconds(15);
     private static final Duration ATTEMPT = Duration.ofMillis(500);
+    private static final String HANDOVERS = "metastore_leader_trouble_handovers_total";
 
     private final Cluster cluster;
     private final List<LoopDisk> disks;
@@ -56,7 +57,7 @@ final class SickMemberIT {
 
     /** Each member has its data and a file of its log on a disk of its own. */
     SickMemberIT(Launcher launcher) {
-        cluster = launcher.steady().prepareOnceInNetwork();
+        cluster = launcher.prepareOnceInNetwork();
         disks = launcher.disks();
         if (disks.isEmpty()) {
             for (Member member : cluster.members()) {
@@ -129,11 +130,12 @@ final class SickMemberIT {
 
     @Test
     void the_leader_is_paused_again_and_again() {
+        // Longer pauses would let the others elect a leader, as if this one had died.
         Sickness paused =
                 member ->
                         alternate(
                                 member::pause,
-                                Duration.ofMillis(700),
+                                Duration.ofMillis(500),
                                 member::resume,
                                 Duration.ofMillis(200));
 
@@ -145,11 +147,12 @@ final class SickMemberIT {
      */
     private void check(Member sick, Sickness sickness, String reason, Runnable meanwhile) {
         Await.once(
-                "the others serve without it within " + RECOVERY_MAX,
+                "it steps aside, and the others serve without it within " + RECOVERY_MAX,
                 () -> {
                     makeLeader(sick);
                     List<Member> others = cluster.followers();
                     long sickId = sick.client().memberId();
+                    double handovers = new Http(sick).metric(HANDOVERS);
                     Duration took;
                     try (Fault fault = sickness.begin(sick)) {
                         long start = System.nanoTime();
@@ -166,7 +169,8 @@ final class SickMemberIT {
                     System.out.printf(
                             "%s: the others served after %d ms%n", reason, took.toMillis());
                     Await.answer(() -> sick.client().kv().put(put("sick", "well again")));
-                    return took.compareTo(RECOVERY_MAX) <= 0;
+                    return took.compareTo(RECOVERY_MAX) <= 0
+                            && new Http(sick).metric(HANDOVERS) > handovers;
                 });
     }
 

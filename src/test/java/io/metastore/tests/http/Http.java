@@ -33,6 +33,17 @@ public final class Http {
         return send(request(path).GET().build());
     }
 
+    /** The present value of a series, which must exist. */
+    public double metric(String series) {
+        return get("/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith(series + " "))
+                .mapToDouble(line -> Double.parseDouble(line.substring(series.length() + 1)))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no series " + series));
+    }
+
     HttpResponse<String> post(String path, String body) {
         return send(request(path).POST(BodyPublishers.ofString(body)).build());
     }

@@ -70,33 +70,19 @@ final class ProbesIT {
 
     @Test
     void metrics_count_what_happens() {
-        double before = metric("etcd_mvcc_put_total");
+        double before = http.metric("etcd_mvcc_put_total");
         cluster.client().kv().put(put("metrics", "v"));
         cluster.client().kv().put(put("metrics", "w"));
-        assertThat(metric("etcd_mvcc_put_total")).isGreaterThanOrEqualTo(before + 2);
-        assertThat(metric("etcd_server_has_leader")).isEqualTo(1);
-        assertThat(metric("etcd_server_version{server_version=\"3.7.3\"}")).isEqualTo(1);
-        assertThat((long) metric("etcd_debugging_mvcc_current_revision"))
+        assertThat(http.metric("etcd_mvcc_put_total")).isGreaterThanOrEqualTo(before + 2);
+        assertThat(http.metric("etcd_server_has_leader")).isEqualTo(1);
+        assertThat(http.metric("etcd_server_version{server_version=\"3.7.3\"}")).isEqualTo(1);
+        assertThat((long) http.metric("etcd_debugging_mvcc_current_revision"))
                 .isEqualTo(cluster.client().revision());
-        assertThat(metric("etcd_mvcc_db_total_size_in_bytes")).isPositive();
+        assertThat(http.metric("etcd_mvcc_db_total_size_in_bytes")).isPositive();
         long leaders =
                 cluster.members().stream()
-                        .filter(m -> metric(new Http(m), "etcd_server_is_leader") == 1)
+                        .filter(m -> new Http(m).metric("etcd_server_is_leader") == 1)
                         .count();
         assertThat(leaders).isEqualTo(1);
-    }
-
-    private double metric(String series) {
-        return metric(http, series);
-    }
-
-    private static double metric(Http http, String series) {
-        return http.get("/metrics")
-                .body()
-                .lines()
-                .filter(line -> line.startsWith(series + " "))
-                .mapToDouble(line -> Double.parseDouble(line.substring(series.length() + 1)))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no series " + series));
     }
 }

@@ -3,6 +3,7 @@ package io.metastore.node.health;
 /**
  * The time that one cause has cost lately. Each delay adds to it, and a quarter of the time without
  * one is taken off. So it grows while more than a fifth of all time is lost. Used by one thread.
+ * {@link Patience} lengthens the limits.
  */
 final class LostTime {
     /** From here on, the member is slow until it has recovered. */
@@ -22,10 +23,15 @@ final class LostTime {
 
     private static final int FORGIVEN_FRACTION = 4;
 
+    private final Patience patience;
     private long lostMillis;
     private long quietMillis;
     private long longestMillis;
     private boolean slow;
+
+    LostTime(Patience patience) {
+        this.patience = patience;
+    }
 
     /**
      * @param delayMillis the time that was lost since the last tick
@@ -35,14 +41,14 @@ final class LostTime {
         if (delayMillis > 0) {
             quietMillis = 0;
             longestMillis = Math.max(longestMillis, totalMillis);
-            lostMillis += Math.min(delayMillis, DELAY_MILLIS_MAX);
-            lostMillis = Math.min(lostMillis, SLOW_MILLIS);
-            slow |= lostMillis == SLOW_MILLIS;
+            lostMillis += Math.min(delayMillis, patience.millis(DELAY_MILLIS_MAX));
+            lostMillis = Math.min(lostMillis, patience.millis(SLOW_MILLIS));
+            slow |= lostMillis == patience.millis(SLOW_MILLIS);
             return;
         }
         quietMillis += MemberHealth.TICK_MILLIS;
         lostMillis -= MemberHealth.TICK_MILLIS / FORGIVEN_FRACTION;
-        if (lostMillis <= 0 || quietMillis >= RECOVERY_MILLIS) {
+        if (lostMillis <= 0 || quietMillis >= patience.millis(RECOVERY_MILLIS)) {
             lostMillis = 0;
             longestMillis = 0;
             slow = false;
@@ -51,7 +57,9 @@ final class LostTime {
 
     /** A tick is lost if something has been pending for the given time. */
     void tick(Wait wait, long toleratedMillis) {
-        tick(wait.millis() >= toleratedMillis ? MemberHealth.TICK_MILLIS : 0, wait.millis());
+        tick(
+                wait.millis() >= patience.millis(toleratedMillis) ? MemberHealth.TICK_MILLIS : 0,
+                wait.millis());
     }
 
     boolean isSlow() {
@@ -59,7 +67,7 @@ final class LostTime {
     }
 
     boolean isNoticeable() {
-        return slow || lostMillis >= NOTICEABLE_MILLIS;
+        return slow || lostMillis >= patience.millis(NOTICEABLE_MILLIS);
     }
 
     /** The longest delay since the last recovery. */

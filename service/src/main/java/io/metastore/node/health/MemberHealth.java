@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  * <p>A member is <em>stuck</em> while a single operation does not end. That is always a trouble. It
  * is <em>slow</em> while it loses much of its time. That is a trouble only if a healthy majority is
  * there without it: when all members are busy, clients have no better place to go.
+ *
+ * <p>The limits are those for the default election timeout. {@link Patience} lengthens them.
  */
 public final class MemberHealth {
     public static final long TICK_MILLIS = 100;
@@ -67,6 +69,7 @@ public final class MemberHealth {
     }
 
     private final NodeEnvironment environment;
+    private final Patience patience;
     private final Wait disk = new Wait();
     private final Wait apply = new Wait();
     private final Wait timer = new Wait();
@@ -75,10 +78,10 @@ public final class MemberHealth {
     private final Wait unreached = new Wait();
     private final Wait leaderless = new Wait();
     private final Wait indispensable = new Wait();
-    private final LostTime lostToDisk = new LostTime();
-    private final LostTime lostToApply = new LostTime();
-    private final LostTime lostToPauses = new LostTime();
-    private final LostTime lostBehind = new LostTime();
+    private final LostTime lostToDisk;
+    private final LostTime lostToApply;
+    private final LostTime lostToPauses;
+    private final LostTime lostBehind;
     private final AtomicLong pausedNanos = new AtomicLong();
     private long ticks;
     private long tickedNanos;
@@ -89,8 +92,17 @@ public final class MemberHealth {
     private volatile Verdict verdict =
             new Verdict(Map.of(), List.of(), false, false, false, "", "");
 
-    public MemberHealth(NodeEnvironment environment) {
+    public MemberHealth(NodeEnvironment environment, Patience patience) {
         this.environment = environment;
+        this.patience = patience;
+        lostToDisk = new LostTime(patience);
+        lostToApply = new LostTime(patience);
+        lostToPauses = new LostTime(patience);
+        lostBehind = new LostTime(patience);
+    }
+
+    public Patience patience() {
+        return patience;
     }
 
     public void measure(Meters meters) {
@@ -115,7 +127,8 @@ public final class MemberHealth {
         pausedNanos.addAndGet(pauseNanos);
         look(activity, around);
         if (around.started()) {
-            long pauseMillis = TimeUnit.NANOSECONDS.toMillis(pauseNanos);
+            boolean tolerated = pauseNanos <= nanos(patience.millis(LATE_MILLIS_MAX));
+            long pauseMillis = tolerated ? 0 : TimeUnit.NANOSECONDS.toMillis(pauseNanos);
             lostToPauses.tick(pauseMillis, pauseMillis);
             lostToDisk.tick(disk, OPERATION_MILLIS_MAX);
             lostToApply.tick(apply, OPERATION_MILLIS_MAX);
@@ -165,12 +178,12 @@ public final class MemberHealth {
         boolean othersSufficed =
                 before.atFault()
                         && before.othersSuffice()
-                        && indispensable.millis() < LostTime.RECOVERY_MILLIS;
+                        && !hasLasted(indispensable, LostTime.RECOVERY_MILLIS);
         boolean othersSuffice = around.othersSuffice() || othersSufficed;
         if (othersSuffice) {
             slow.forEach(troubles::putIfAbsent);
         }
-        if (troubles.isEmpty() && uncommitted.millis() >= STANDSTILL_MILLIS) {
+        if (troubles.isEmpty() && hasLasted(uncommitted, STANDSTILL_MILLIS)) {
             troubles.put(
                     Cause.COMMIT,
                     "no majority has stored a write for " + time(uncommitted.millis()));
@@ -186,26 +199,26 @@ public final class MemberHealth {
                 stuck,
                 heldUp,
                 othersSuffice,
-                leaderless.millis() >= UNREACHED_MILLIS_MAX ? around.leaderProblem() : "",
+                hasLasted(leaderless, UNREACHED_MILLIS_MAX) ? around.leaderProblem() : "",
                 around.othersSuffice() || !before.refusal().isEmpty() ? standstill(troubles) : "");
     }
 
     private String standstill(Map<Cause, String> troubles) {
-        if (disk.millis() >= STANDSTILL_MILLIS) {
+        if (hasLasted(disk, STANDSTILL_MILLIS)) {
             return troubles.getOrDefault(Cause.DISK, "");
         }
-        return apply.millis() >= STANDSTILL_MILLIS ? troubles.getOrDefault(Cause.APPLY, "") : "";
+        return hasLasted(apply, STANDSTILL_MILLIS) ? troubles.getOrDefault(Cause.APPLY, "") : "";
     }
 
     private Map<Cause, String> stuck() {
         Map<Cause, String> found = new EnumMap<>(Cause.class);
-        if (disk.millis() >= STUCK_MILLIS) {
+        if (hasLasted(disk, STUCK_MILLIS)) {
             found.put(Cause.DISK, "its disk has not finished a write for " + time(disk.millis()));
         }
-        if (apply.millis() >= STUCK_MILLIS) {
+        if (hasLasted(apply, STUCK_MILLIS)) {
             found.put(Cause.APPLY, "it has been applying one entry for " + time(apply.millis()));
         }
-        if (timer.millis() >= 2 * STUCK_MILLIS) {
+        if (hasLasted(timer, 2 * STUCK_MILLIS)) {
             found.put(Cause.TIMER, "its timer has been blocked for " + time(timer.millis()));
         }
         return found;
@@ -221,10 +234,14 @@ public final class MemberHealth {
                 lostToPauses,
                 "its process is paused again and again, for up to ");
         note(found, Cause.BEHIND, lostBehind, "it has fallen behind the others by ");
-        if (unreached.millis() >= UNREACHED_MILLIS_MAX) {
+        if (hasLasted(unreached, UNREACHED_MILLIS_MAX)) {
             found.put(Cause.UNREACHABLE, "the others get no response at its peer URL");
         }
         return found;
+    }
+
+    private boolean hasLasted(Wait wait, long limitMillis) {
+        return wait.millis() >= patience.millis(limitMillis);
     }
 
     private static void note(Map<Cause, String> found, Cause cause, LostTime lost, String text) {

@@ -3,6 +3,7 @@ package io.metastore.node.membership;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.metrics.Meters;
 import io.metastore.node.health.MemberHealth;
+import io.metastore.node.health.Patience;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.LinearizableReads;
@@ -72,7 +73,7 @@ public final class MembershipController {
                 new LeadershipTransfer(
                         cluster, leadership, consensus, timer, rules.timeoutMillis());
         placement = new LeaderPlacement(cluster, health, leadership, this::moveTo, environment);
-        ownHealth = new MemberHealth(environment);
+        ownHealth = new MemberHealth(environment, new Patience(leadership.electionTimeoutMillis()));
         stepAside = new StepAside(cluster, health, ownHealth, leadership, consensus, environment);
     }
 

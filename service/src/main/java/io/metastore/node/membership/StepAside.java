@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * leader as if it had died. Runs on the watchdog thread.
  */
 public final class StepAside {
-    /** How long a leader tries to hand over before it falls silent. */
+    /** How long a leader tries to hand over before it falls silent, with the default patience. */
     static final long HANDOVER_MILLIS_MAX = 1000;
 
     /**
@@ -98,7 +98,7 @@ public final class StepAside {
         } else if (successor.isPresent() && (leaving || beginToLeave(successor.get(), nowNanos))) {
             askToTakeOver(successor.get());
             leavingMillis += MemberHealth.TICK_MILLIS;
-            consensus.standAside(leavingMillis > HANDOVER_MILLIS_MAX);
+            consensus.standAside(leavingMillis > health.patience().millis(HANDOVER_MILLIS_MAX));
         } else {
             consensus.standAside(false);
         }

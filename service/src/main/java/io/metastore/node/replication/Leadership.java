@@ -46,6 +46,10 @@ public final class Leadership {
                 changes::get);
     }
 
+    public long electionTimeoutMillis() {
+        return electionTimeoutNanos / 1_000_000;
+    }
+
     public Leader leader() {
         return leader;
     }

@@ -1,6 +1,7 @@
 package io.metastore.node.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.log.LogLine;
@@ -11,7 +12,9 @@ import io.metastore.node.ReplicaFixture;
 import io.metastore.node.TestEnvironment;
 import io.metastore.node.health.Cause;
 import io.metastore.node.health.MemberHealth;
+import io.metastore.node.health.Patience;
 import io.metastore.node.health.Surroundings;
+import io.metastore.node.replication.Leadership;
 import io.metastore.node.replication.Leadership.Leader;
 import io.metastore.peer.LeaderFitness;
 import io.metastore.peer.ProgressResponse;
@@ -21,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -38,9 +42,10 @@ final class StepAsideTest {
     private final Map<Long, ProgressResponse.Builder> others =
             new HashMap<>(
                     Map.of(2L, ProgressResponse.newBuilder(), 3L, ProgressResponse.newBuilder()));
-    private final MemberHealth health = new MemberHealth(environment.environment());
+    private final ClusterView cluster;
     private final PeerHealth peers;
-    private final StepAside stepAside;
+    private MemberHealth health;
+    private StepAside stepAside;
     private boolean leads = true;
     private long disk;
     private long apply;
@@ -52,8 +57,7 @@ final class StepAsideTest {
                 LongStream.rangeClosed(1, 3)
                         .mapToObj(id -> Member.newBuilder().setID(id).setName("m" + id).build())
                         .toList();
-        var cluster =
-                new ClusterView(new Identity(9, 1, "m1", List.of(), members), fixture.members);
+        cluster = new ClusterView(new Identity(9, 1, "m1", List.of(), members), fixture.members);
         cluster.becameCurrent();
         fixture.leadership.set(new Leader(1, 1, true));
         consensus.activity = () -> new Activity(leads, applied, disk, apply);
@@ -66,6 +70,11 @@ final class StepAsideTest {
         peers =
                 new PeerHealth(
                         cluster, new PeerRequestSender(consensus), consensus, timer::nanoTime);
+        startWith(1000);
+    }
+
+    private void startWith(long electionTimeoutMillis) {
+        health = new MemberHealth(environment.environment(), new Patience(electionTimeoutMillis));
         stepAside =
                 new StepAside(
                         cluster,
@@ -99,6 +108,16 @@ final class StepAsideTest {
             timer.passMillis(pausedMillis);
             run(runningMillis);
         }
+    }
+
+    /** Runs until the condition holds, and returns how long that took. */
+    private long millisUntil(BooleanSupplier condition) {
+        long start = ranMillis;
+        while (!condition.getAsBoolean()) {
+            assertThat(ranMillis - start).isLessThan(600_000);
+            run(TICK);
+        }
+        return ranMillis - start;
     }
 
     private List<String> log() {
@@ -306,16 +325,21 @@ final class StepAsideTest {
         assertThat(health.troubles()).isEmpty();
     }
 
-    @Test
-    void a_blocked_timer_is_a_trouble() {
-        var blocked = new MemberHealth(new TestEnvironment(new ManualTimer()).environment());
+    @ParameterizedTest
+    @CsvSource({"1000, 60, 4", "6000, 260, 24"})
+    void a_blocked_timer_is_a_trouble(long timeout, int ticks, int seconds) {
+        var blocked =
+                new MemberHealth(
+                        new TestEnvironment(new ManualTimer()).environment(),
+                        new Patience(timeout));
 
-        for (int i = 0; i < 60; i++) {
+        for (int i = 0; i < ticks; i++) {
             blocked.tick(
                     0, new Activity(true, 0, 0, 0), new Surroundings(true, 0, false, false, "", 0));
         }
 
-        assertThat(blocked.troubles()).containsExactly("its timer has been blocked for 4 s");
+        assertThat(blocked.troubles())
+                .containsExactly("its timer has been blocked for " + seconds + " s");
     }
 
     @Test
@@ -383,6 +407,113 @@ final class StepAsideTest {
         consensus.uncommitted = 0;
         run(TICK);
         assertThat(log()).endsWith("this member does its work again");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 1", "1000, 1", "2500, 2.5", "30000, 30"})
+    void a_longer_election_timeout_delays_each_step_after_a_disk_hangs(
+            long timeout, double factor) {
+        startWith(timeout);
+        disk = 7;
+        run(TICK);
+        long start = ranMillis;
+        Map<String, Long> steps = new HashMap<>();
+        Map<String, BooleanSupplier> signs =
+                Map.of(
+                        "held up", health::isHeldUp,
+                        "slow", health::isAtFault,
+                        "stuck", health::isStuck,
+                        "silent", () -> consensus.aside,
+                        "refuses", () -> !health.refusal().isEmpty());
+
+        while (ranMillis - start < 4000 * factor) {
+            run(TICK);
+            signs.forEach(
+                    (step, sign) -> {
+                        if (sign.getAsBoolean()) {
+                            steps.putIfAbsent(step, ranMillis - start);
+                        }
+                    });
+        }
+        disk = 0;
+
+        Map.of("held up", 700, "slow", 1700, "stuck", 2000, "silent", 2700, "refuses", 3000)
+                .forEach(
+                        (step, millis) ->
+                                assertThat(steps.get(step))
+                                        .as(step)
+                                        .isCloseTo((long) (millis * factor), within(TICK)));
+        assertThat(millisUntil(() -> !health.isAtFault())).isEqualTo((long) (3000 * factor));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 1", "6000, 6"})
+    void a_longer_election_timeout_waits_longer_for_the_others(long timeout, long factor) {
+        startWith(timeout);
+
+        consensus.uncommitted = 5;
+        assertThat(millisUntil(() -> health.hasTrouble(Cause.COMMIT)))
+                .isEqualTo(3000 * factor + TICK);
+        consensus.uncommitted = 0;
+
+        others.values().forEach(other -> other.addUnreachedMemberIds(1));
+        peers.tick();
+        assertThat(millisUntil(() -> health.hasTrouble(Cause.UNREACHABLE)))
+                .isEqualTo(1200 * factor + TICK);
+
+        fixture.leadership.set(new Leader(0, 2, false));
+        assertThat(millisUntil(() -> !health.leaderProblem().isEmpty()))
+                .isEqualTo(1200 * factor + TICK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1000, 1000, 300, 2, true",
+        "6000, 1000, 300, 2, false",
+        "6000, 6000, 300, 2, true",
+        "6000, 300, 100, 1000, false",
+        "6000, 400, 100, 1000, true",
+        "30000, 3000, 1000, 10, false",
+        "30000, 600000, 1000, 1, false"
+    })
+    void a_longer_election_timeout_tolerates_longer_pauses_and_still_counts_them(
+            long timeout, long paused, long running, int times, boolean handsOver) {
+        startWith(timeout);
+
+        pauseAgainAndAgain(paused, running, times * (paused + running));
+
+        assertThat(stepAside.handovers()).isEqualTo(handsOver ? 1 : 0);
+        assertThat(health.pausedNanos()).isEqualTo(times * paused * 1_000_000);
+    }
+
+    @Test
+    void a_longer_election_timeout_tolerates_slower_writes_and_a_longer_lag() {
+        startWith(6000);
+
+        run(
+                600_000,
+                now -> {
+                    disk = 1 + now / 1200;
+                    apply = disk;
+                    others.values().forEach(other -> other.setAppliedIndex(now));
+                    applied = now - 2500;
+                });
+
+        assertThat(health.isHeldUp()).isFalse();
+        assertThat(log()).isEmpty();
+    }
+
+    @Test
+    void a_member_takes_its_patience_from_its_election_timeout() {
+        var controller =
+                new MembershipController(
+                        cluster,
+                        new ReconfigurationRules(true, 1, 1000),
+                        consensus,
+                        new Leadership(timer::nanoTime, 6000),
+                        environment.environment());
+
+        assertThat(controller.ownHealth().patience()).isEqualTo(new Patience(6000));
     }
 
     @Test
