@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemoryBudgetTest {
     private static final long SLACK_BYTES = 4L << 20;
@@ -37,17 +39,31 @@ class MemoryBudgetTest {
             }
             engine.flush();
             assertThat(engine.sizeBytes()).isGreaterThan(budget * 3 / 2);
-            List<byte[]> keys = new ArrayList<>();
-            try (Cursor cursor =
-                    engine.scan(Keyspace.HISTORY, new byte[0], null, Direction.FORWARD)) {
-                while (cursor.next()) {
-                    assertThat(cursor.key()).hasSize(Long.BYTES);
-                    keys.add(cursor.key());
-                }
-            }
+            List<byte[]> keys = scan(engine);
             assertThat(engine.nativeMemoryBytes()).as("after a scan").isLessThan(budget / 2);
             keys.forEach(key -> assertThat(engine.get(Keyspace.HISTORY, key)).isNotNull());
             assertThat(engine.nativeMemoryBytes()).isBetween(budget / 2, budget + SLACK_BYTES);
+        }
+    }
+
+    /**
+     * RocksDB finds the blocks through the parts of the index that are in the cache, and gives up
+     * at the first that is not. So the state fits into the cache here, and no part is displaced.
+     */
+    @ParameterizedTest
+    @ValueSource(longs = {MemoryBudget.BYTES_MIN, FamilyOptions.WHOLE_INDEX_BUDGET_BYTES_MIN})
+    void the_blocks_of_deleted_files_leave_the_cache(long budget, @TempDir Path directory) {
+        long bytes = 32L << 20;
+        Random random = new Random(1);
+        try (RocksDbEngine engine = RocksDbEngine.open(directory, budget, Rows::metadata)) {
+            for (int batches = 0; batches < bytes >> 20; batches++) {
+                fill(engine, random);
+            }
+            // No merge may replace the files while they are read.
+            engine.defragment();
+            List<byte[]> keys = scan(engine);
+            keys.forEach(key -> assertThat(engine.get(Keyspace.HISTORY, key)).isNotNull());
+            assertThat(engine.nativeMemoryBytes()).isGreaterThan(bytes * 3 / 4);
 
             try (WriteBatch batch = engine.begin()) {
                 keys.forEach(key -> batch.delete(Keyspace.HISTORY, key));
@@ -56,7 +72,7 @@ class MemoryBudgetTest {
             engine.defragment();
             Eventually.until(
                     "the blocks of deleted files have left the cache",
-                    () -> engine.nativeMemoryBytes() < budget / 2);
+                    () -> engine.nativeMemoryBytes() < bytes / 2);
         }
     }
 
@@ -93,6 +109,17 @@ class MemoryBudgetTest {
                 database.close();
             }
         }
+    }
+
+    private static List<byte[]> scan(RocksDbEngine engine) {
+        List<byte[]> keys = new ArrayList<>();
+        try (Cursor cursor = engine.scan(Keyspace.HISTORY, new byte[0], null, Direction.FORWARD)) {
+            while (cursor.next()) {
+                assertThat(cursor.key()).hasSize(Long.BYTES);
+                keys.add(cursor.key());
+            }
+        }
+        return keys;
     }
 
     /** One MiB that does not compress. */
