@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks that each abuse meets its limit, and that the member serves others in time meanwhile.
 
-Waits for signs and not for time, and repeats an attempt that was too slow, so that it passes on busy machines, too.
+Waits for signs and not for time, so that it passes on busy machines, too. A slow attempt is only repeated if the machine stood still.
 Started by abuse.sh --check."""
 
 import argparse
@@ -12,6 +12,7 @@ import resource
 import statistics
 import subprocess
 import sys
+import threading
 import time
 
 import abuse
@@ -29,10 +30,35 @@ LOOK_SECONDS = 0.5
 SIGN_SECONDS_MAX = 120
 STRICT_SECONDS = 3
 END_SECONDS_MAX = 60
+TICK_MILLIS = 10
+LATE_MILLIS_MAX = 50
 
 
 class Harm(Exception):
     """A reason for the check to fail."""
+
+
+class Standstill(threading.Thread):
+    """Measures for how many milliseconds this process does not run, without short delays."""
+
+    def __init__(self):
+        super().__init__(daemon=True)
+        self.millis, self.ended, self.looked = 0, False, time.monotonic()
+
+    def run(self):
+        while not self.ended:
+            time.sleep(TICK_MILLIS / 1000)
+            before, self.looked = self.looked, time.monotonic()
+            late = (self.looked - before) * 1000 - TICK_MILLIS
+            self.millis += late if late > LATE_MILLIS_MAX else 0
+
+    def __enter__(self):
+        self.start()
+        return self
+
+    def __exit__(self, *_):
+        self.ended = True
+        self.join()
 
 
 class Abuser(multiprocessing.Process):
@@ -115,14 +141,14 @@ def call_beside(abusers, client, before, seconds):
 
 
 def attempt(together, port, strict, token):
-    """Abuses the member in some ways at once. Returns the milliseconds of another client's calls."""
+    """Abuses the member in some ways at once. Returns the milliseconds of another client's calls, and of standstills meanwhile."""
     before = signs.counters(port)
     abusers = [Abuser(kind, port, strict) for kind in together]
     for abuser in abusers:
         abuser.start()
     try:
         client = http2.Client(port, token)
-        with client.connection:
+        with client.connection, Standstill() as standstill:
             millis = call_beside(abusers, client, before, STRICT_SECONDS if strict else 0)
         for abuser in abusers:
             abuser.stopped.value = True
@@ -131,7 +157,7 @@ def attempt(together, port, strict, token):
             if abuser.is_alive():
                 raise Harm(f"{abuser.kind}: the abuser does not end")
             abuser.require_no_failure()
-        return millis
+        return millis, standstill.millis
     except OSError as failure:
         raise Harm(f"another client was not served: {failure}") from failure
     finally:
@@ -150,16 +176,22 @@ def p99_on_etcd(kind):
 
 def check(together, port, strict=False, token=None):
     """Returns how long another client has waited, or raises Harm."""
-    millis_max = STRICT_P99_MILLIS_MAX if strict else MEDIAN_MILLIS_MAX
+    usual_max = STRICT_P99_MILLIS_MAX if strict else MEDIAN_MILLIS_MAX
+    if strict:
+        # The member compiles the code that this abuse needs.
+        attempt(together, port, strict, token)
     for number in range(1, ATTEMPTS + 1):
-        if strict and number == 2:
-            millis_max = max(millis_max, p99_on_etcd(*together))
-        millis = attempt(together, port, strict, token)
+        millis, stood = attempt(together, port, strict, token)
         median, p99 = (statistics.quantiles(millis, n=100, method="inclusive")[part - 1] for part in (50, 99))
-        waits = f"{len(millis)} calls, median {median:.0f} ms, p99 {p99:.0f} ms, longest {max(millis):.0f} ms"
+        waits = f"{len(millis)} calls, median {median:.0f} ms, p99 {p99:.0f} ms, longest {max(millis):.0f} ms, attempt {number}"
+        millis_max = max(usual_max, p99_on_etcd(*together)) if strict and p99 > usual_max else usual_max
         if (p99 if strict else median) <= millis_max:
-            return f"{waits}, attempt {number}" + (f"; {millis_max:.0f} ms on etcd" if strict and p99 > STRICT_P99_MILLIS_MAX else "")
-    raise Harm(f"others have waited more than {millis_max:.0f} ms in {ATTEMPTS} attempts; the last had {waits}")
+            return waits + (f"; {millis_max:.0f} ms on etcd" if millis_max > usual_max else "")
+        failure = f"others have waited more than {millis_max:.0f} ms, and the machine stood still for {stood:.0f} ms: {waits}"
+        if stood < usual_max / 2 or number == ATTEMPTS:
+            break
+        print(f"repeating {', '.join(together)}, because {failure}", flush=True)
+    raise Harm(failure)
 
 
 def main():

@@ -3,6 +3,7 @@
 import contextlib
 import io
 import os
+import subprocess
 import time
 import unittest
 from collections.abc import Callable
@@ -57,7 +58,7 @@ class CheckTest(unittest.TestCase):
         harm = "; " + self.harm(only_connects, *kinds.KINDS)
         self.assertEqual([kind for kind in kinds.KINDS if f"; {kind}: " not in harm], [])
 
-    @mock.patch.object(check, "attempt", lambda *_: [300.0] * 20)
+    @mock.patch.object(check, "attempt", lambda *_: ([300.0] * 20, 0))
     def test_others_may_wait_as_long_as_on_etcd(self) -> None:
         with mock.patch.object(check, "p99_on_etcd", return_value=300):
             self.assertIn("300 ms on etcd", check.check(["pings"], PORT, True))
@@ -65,13 +66,23 @@ class CheckTest(unittest.TestCase):
             check.check(["pings"], PORT, True)
 
     @mock.patch.object(check, "p99_on_etcd", lambda _: 0)
-    def test_only_slow_attempts_fail_and_one_in_time_passes(self) -> None:
-        one_slow_call, slow, fast = [1.0] * 19 + [900.0], [1001.0] * 20, [100.0] * 20
-        for strict, millis in (False, slow), (True, one_slow_call):
-            with mock.patch.object(check, "attempt", return_value=millis), self.assertRaisesRegex(check.Harm, "waited more than"):
+    def test_a_slow_attempt_fails_unless_the_machine_stood_still(self) -> None:
+        one_slow_call, slow, fast = [1.0] * 19 + [900.0], [1001.0] * 20, ([100.0] * 20, 0)
+        for strict, millis, warm_up, stood in (False, slow, [], 500), (True, one_slow_call, [fast], 50):
+            with (mock.patch.object(check, "attempt", side_effect=[*warm_up, (millis, stood - 1), fast]),
+                  self.assertRaisesRegex(check.Harm, "waited more than.*attempt 1")):
                 check.check(["pings"], PORT, strict)
-            with mock.patch.object(check, "attempt", side_effect=[millis, fast]):
-                self.assertIn("attempt 2", check.check(["pings"], PORT, strict))
+            with contextlib.redirect_stdout(io.StringIO()) as said:
+                with mock.patch.object(check, "attempt", side_effect=[*warm_up, (millis, stood), fast]):
+                    self.assertIn("attempt 2", check.check(["pings"], PORT, strict))
+                with mock.patch.object(check, "attempt", return_value=(millis, stood)), self.assertRaisesRegex(check.Harm, "attempt 5"):
+                    check.check(["pings"], PORT, strict)
+            self.assertRegex(said.getvalue(), f"^repeating pings, because .* stood still for {stood} ms")
+
+    def test_a_standstill_of_the_process_is_measured(self) -> None:
+        with check.Standstill() as standstill:
+            subprocess.run(["sh", "-c", "kill -STOP $PPID; sleep 1; kill -CONT $PPID"], check=True)
+        self.assertGreater(standstill.millis, 500)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,7 @@
 package compat
 
 import (
+	"fmt"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -51,9 +52,39 @@ func attached(t *testing.T, client *clientv3.Client, lease clientv3.LeaseID, key
 
 func TestKeepAliveOutlivesTheGrantedTime(t *testing.T) {
 	t.Parallel()
-	for tries := 1; !outlives(t); tries++ {
-		// On a busy machine, the client may be late to renew the lease, which proves nothing.
-		require.Less(t, tries, 10, "the client was late each time")
+	for tries := 1; ; tries++ {
+		end := measureStandstill(t)
+		kept := outlives(t)
+		stood := end()
+		if kept {
+			return
+		}
+		require.True(t, stood >= 500*time.Millisecond && tries < 5, "a renewal was late in attempt %d, and the machine stood still for %v", tries, stood)
+		fmt.Printf("repeating %s, because the machine stood still for %v\n", t.Name(), stood)
+	}
+}
+
+// measureStandstill adds up for how long this process does not run, without short delays, until the result is called.
+func measureStandstill(t *testing.T) func() time.Duration {
+	const tick, lateMax = 10 * time.Millisecond, 50 * time.Millisecond
+	var ended atomic.Bool
+	t.Cleanup(func() { ended.Store(true) })
+	total := make(chan time.Duration, 1)
+	go func() {
+		var stood time.Duration
+		for looked := time.Now(); !ended.Load(); {
+			time.Sleep(tick)
+			now := time.Now()
+			if late := now.Sub(looked) - tick; late > lateMax {
+				stood += late
+			}
+			looked = now
+		}
+		total <- stood
+	}()
+	return func() time.Duration {
+		ended.Store(true)
+		return <-total
 	}
 }
 

@@ -4,11 +4,14 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Waits for conditions, never for a fixed time. */
 public final class Await {
@@ -17,7 +20,10 @@ public final class Await {
     /** Includes the time for an election. */
     private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
 
-    private static final int ATTEMPTS_MAX = 10;
+    private static final int ATTEMPTS_MAX = 5;
+
+    /** Half of the default election timeout. Less than this explains no failure. */
+    private static final Duration STANDSTILL_MIN = Duration.ofMillis(500);
 
     /**
      * What members answer during an election, and what clients see when the machine stands still.
@@ -100,16 +106,49 @@ public final class Await {
     }
 
     /**
-     * Succeeds if one of several attempts does. For what a busy machine can prevent at any time,
-     * such as that a leader stays.
+     * Fails unless the attempt succeeds. For what a standstill of the machine can prevent, such as
+     * that a leader stays: an attempt that returns false is repeated if this process stood still
+     * during it, and only then. One that throws is never repeated.
      */
     public static void once(String description, BooleanSupplier attempt) {
-        for (int i = 0; i < ATTEMPTS_MAX; i++) {
+        once(description, () -> Duration.ZERO, attempt);
+    }
+
+    /**
+     * Also accepts a standstill of other processes, which the attempt must not pause or restart.
+     *
+     * @param othersStood how long they have stood still so far
+     */
+    public static void once(
+            String description, Supplier<Duration> othersStood, BooleanSupplier attempt) {
+        try (var own = new Standstill(System::nanoTime)) {
+            repeat(description, List.of(own::total, othersStood), attempt, System.out::println);
+        }
+    }
+
+    static void repeat(
+            String description,
+            List<Supplier<Duration>> meters,
+            BooleanSupplier attempt,
+            Consumer<String> out) {
+        for (int number = 1; ; number++) {
+            List<Duration> before = meters.stream().map(Supplier::get).toList();
             if (attempt.getAsBoolean()) {
                 return;
             }
+            Duration stood =
+                    IntStream.range(0, meters.size())
+                            .mapToObj(i -> meters.get(i).get().minus(before.get(i)))
+                            .max(Duration::compareTo)
+                            .orElseThrow();
+            String failure =
+                    "attempt %d has failed, and the machine stood still for %d ms during it: %s"
+                            .formatted(number, stood.toMillis(), description);
+            if (stood.compareTo(STANDSTILL_MIN) < 0 || number == ATTEMPTS_MAX) {
+                throw new AssertionError(failure);
+            }
+            out.accept("repeating, because " + failure);
         }
-        throw new AssertionError("not in " + ATTEMPTS_MAX + " attempts: " + description);
     }
 
     /** Slows down a client that repeats requests. Must not be used to wait for a server. */

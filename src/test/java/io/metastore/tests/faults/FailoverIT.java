@@ -28,7 +28,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("long")
 final class FailoverIT {
     private static final int KILLS = Integer.getInteger("e2e.rounds", 2);
-    private static final int KILLS_MAX = KILLS + 4;
     private static final int WRITERS = 4;
     private static final Duration GAP_MAX = Duration.ofSeconds(3);
     private static final Duration MEDIAN_MAX = Duration.ofSeconds(2);
@@ -50,30 +49,38 @@ final class FailoverIT {
         Cluster cluster = launcher.start();
         List<Long> gapsMillis = new ArrayList<>();
         try (Load load = new Load(cluster, new History(), WRITERS)) {
-            for (int kill = 0; kill < KILLS || (!isQuick(gapsMillis) && kill < KILLS_MAX); kill++) {
-                load.awaitProgress(50, PROGRESS_MAX);
-                Member leader = cluster.leader();
-                List<Member> rest = cluster.followers();
-                leader.kill();
-                gapsMillis.add(untilWritten(rest).toMillis());
-                cluster.start();
+            for (int kill = 0; kill < KILLS; kill++) {
+                Await.once(
+                        "writes go on within " + GAP_MAX,
+                        () -> {
+                            Duration gap = failOver(cluster, load);
+                            gapsMillis.add(gap.toMillis());
+                            return !hasLimits() || gap.compareTo(GAP_MAX) < 0;
+                        });
             }
         }
         long median = gapsMillis.stream().sorted().toList().get(gapsMillis.size() / 2);
         System.out.printf(
                 "failover of %s: median %d ms of %d rounds, each in ms: %s%n",
                 cluster, median, gapsMillis.size(), gapsMillis);
-        if (launcher.setup().product() == Product.METASTORE) {
-            assertThat(isQuick(gapsMillis)).as("gaps of %s ms", gapsMillis).isTrue();
-            if (KILLS >= KILLS_FOR_MEDIAN) {
-                assertThat(median).isLessThan(MEDIAN_MAX.toMillis());
-            }
+        if (hasLimits() && KILLS >= KILLS_FOR_MEDIAN) {
+            assertThat(median).isLessThan(MEDIAN_MAX.toMillis());
         }
     }
 
-    /** One quick failover is enough, because a busy machine can delay any of them. */
-    private static boolean isQuick(List<Long> gapsMillis) {
-        return gapsMillis.stream().anyMatch(gap -> gap < GAP_MAX.toMillis());
+    private boolean hasLimits() {
+        return launcher.setup().product() == Product.METASTORE;
+    }
+
+    private static Duration failOver(Cluster cluster, Load load) {
+        load.awaitProgress(50, PROGRESS_MAX);
+        Member leader = cluster.leader();
+        List<Member> rest = cluster.followers();
+        leader.kill();
+        Duration gap = untilWritten(rest);
+        System.out.printf("writes went on after %d ms%n", gap.toMillis());
+        cluster.start();
+        return gap;
     }
 
     /** The time until the first write that was sent after this call is acknowledged. */

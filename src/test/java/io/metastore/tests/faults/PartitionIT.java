@@ -91,6 +91,7 @@ final class PartitionIT {
     }
 
     private boolean leadsOnWhenAFollowerReturns() {
+        awaitAllWrite();
         Member leader = cluster.leader();
         Member away = cluster.followers().get(0);
         long term = status(leader).getRaftTerm();
@@ -108,6 +109,16 @@ final class PartitionIT {
         return served && leadsOn(leader, term);
     }
 
+    /** A member that an earlier test has cut off may still be connecting. */
+    private void awaitAllWrite() {
+        for (Member member : cluster.members()) {
+            Await.until(
+                    member.name() + " writes",
+                    ELECTION_MAX,
+                    () -> member.client().isWritten(ATTEMPT, "healed", "v"));
+        }
+    }
+
     /** Whether all members still follow the leader in its term. */
     private boolean leadsOn(Member leader, long term) {
         long id = leader.client().memberId();
@@ -122,6 +133,7 @@ final class PartitionIT {
     }
 
     private boolean leadsOnWhenAFollowerIsDeaf() {
+        awaitAllWrite();
         Member leader = cluster.leader();
         Member deaf = cluster.followers().get(0);
         long term = status(leader).getRaftTerm();

@@ -23,9 +23,13 @@ final class TopOfClusterIT {
     private static final String KEY = "/top-traffic/key";
 
     private final Cluster cluster;
+    private final Http rest;
+    private final Http gateway;
 
     TopOfClusterIT(Cluster cluster) {
         this.cluster = cluster;
+        this.rest = new Http(cluster.member(0));
+        this.gateway = new Http(cluster.member(1));
     }
 
     @Test
@@ -33,19 +37,37 @@ final class TopOfClusterIT {
     void each_member_counts_its_clients_on_every_interface() {
         var unused = cluster.client().kv().put(Requests.put(KEY, "value"));
 
-        Await.once("all three readers are seen", this::seesAllReaders);
+        // The first request of its kind can take longer than the interval.
+        readOnEveryInterface();
+
+        Await.once("all three readers are seen", this::membersStood, this::seesAllReaders);
+    }
+
+    private Duration membersStood() {
+        // A member notices a pause at its next tick.
+        Await.pause(Duration.ofMillis(200));
+        double seconds =
+                cluster.members().stream()
+                        .mapToDouble(
+                                member ->
+                                        new Http(member)
+                                                .metric("metastore_process_paused_seconds_total"))
+                        .sum();
+        return Duration.ofMillis(Math.round(1000 * seconds));
+    }
+
+    private void readOnEveryInterface() {
+        rest.get("/kv?prefix=" + KEY);
+        gateway.call("/v3/kv/range", "{\"key\":\"" + Http.base64(KEY) + "\"}");
+        var unused = cluster.member(2).client().kv().range(Requests.get(KEY));
     }
 
     private boolean seesAllReaders() {
-        Http rest = new Http(cluster.member(0));
-        Http gateway = new Http(cluster.member(1));
         var answer =
                 CompletableFuture.supplyAsync(
-                        () -> rest.get("/api/v1/top?interval=1s&prefix=/top-traffic/"));
+                        () -> rest.get("/api/v1/top?interval=3s&prefix=/top-traffic/"));
         while (!answer.isDone()) {
-            rest.get("/kv?prefix=" + KEY);
-            gateway.call("/v3/kv/range", "{\"key\":\"" + Http.base64(KEY) + "\"}");
-            var unused = cluster.member(2).client().kv().range(Requests.get(KEY));
+            readOnEveryInterface();
             Await.pause(Duration.ofMillis(50));
         }
         JsonNode top = Http.json(answer.join().body()).get("data");

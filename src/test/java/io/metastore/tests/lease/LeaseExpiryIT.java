@@ -93,10 +93,14 @@ final class LeaseExpiryIT {
 
     @Test
     void keep_alives_through_every_member_hold_a_lease() {
-        Await.until("a lease was renewed in time", Duration.ofSeconds(60), this::isHeld);
+        // The first call of its kind takes long in a new JVM.
+        long first = leaseWith("expiry/first");
+        cluster.members().forEach(member -> keptAlive(member.client(), first));
+
+        Await.once("a lease was renewed in time", this::isHeld);
     }
 
-    /** Returns false if a renewal was late, which happens on a busy machine and proves nothing. */
+    /** Returns false if a renewal was late. */
     private boolean isHeld() {
         long renewed = System.nanoTime();
         long lease = leaseWith("expiry/b/1");

@@ -86,7 +86,7 @@ final class LeaseFailoverIT {
         Await.once("a lease was renewed in time", this::isKeptAlive);
     }
 
-    /** Returns false if a renewal was late, which happens on a busy machine and proves nothing. */
+    /** Returns false if a renewal was late. */
     private boolean isKeptAlive() {
         cluster.start();
         Member leader = cluster.leader();

@@ -62,6 +62,10 @@ final class ReadModeIT {
     }
 
     private boolean leadsOnWhenAFollowerReturns() {
+        // The leader will need the other follower, which an earlier test may have paused.
+        for (Member member : cluster.members()) {
+            Await.answer(() -> member.client().kv().put(put("awake", "v")));
+        }
         Member leader = cluster.leader();
         long term = leader.client().status().getRaftTerm();
         Member follower = cluster.followers().get(0);

@@ -186,7 +186,7 @@ final class BoundariesIT {
     }
 
     private void assertThatTopAndSnapshotsShowOneTenant() {
-        var request = TopRequest.newBuilder().setIntervalMillis(500).build();
+        var request = TopRequest.newBuilder().setIntervalMillis(2000).build();
         Await.once(
                 "top has counted requests",
                 () -> {

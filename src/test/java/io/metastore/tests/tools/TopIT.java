@@ -79,9 +79,11 @@ final class TopIT {
         }
     }
 
-    /** On a slow machine, a list may not begin and end within the interval. */
+    /**
+     * A list only counts if it begins and ends within the interval, so that has room for several.
+     */
     private boolean findsLister(Cluster cluster, List<String> commands, String lister) {
-        String out = run(cluster, commands.get(0));
+        String out = run(cluster, commands.get(0) + " --interval=8s");
         List<String> large =
                 list(out, "CLIENT").stream()
                         .filter(row -> row.matches(".*(\\d{3} kB|\\d MB).* grpc"))

@@ -80,7 +80,10 @@ final class GrpcMemberCallsTest {
                 calls.moveLeader(address, 1);
                 return;
             } catch (MemberCallException late) {
-                // The last attempt tells.
+                if (late.status().getCode() != Status.Code.DEADLINE_EXCEEDED) {
+                    throw late;
+                }
+                System.out.println("repeating, because " + late.getMessage());
             }
         }
         calls.moveLeader(address, 1);

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("real-time")
 final class CountedReadsTest {
-    /** On a busy machine, an interval may end before the reads do. */
-    private static final int ATTEMPTS_MAX = 50;
+    private static final int INTERVAL_MILLIS = 100;
 
     private static final RangeRequest RANGE =
             RangeRequest.newBuilder()
@@ -42,10 +41,7 @@ final class CountedReadsTest {
                     .join();
             assertThat(node.tenant().callers().wantOrigins()).isFalse();
 
-            TopResponse top = measureReads(node);
-            for (int i = 0; i < ATTEMPTS_MAX && !hasValue(top); i++) {
-                top = measureReads(node);
-            }
+            TopResponse top = measureReads(node, INTERVAL_MILLIS);
 
             assertThat(hasValue(top)).as(top.toString()).isTrue();
             assertThat(top.getConnectionsList()).map(TopRow::getAddress).containsExactly("h:1");
@@ -58,11 +54,13 @@ final class CountedReadsTest {
         return top.getTotal().getBytes() > 10_000 * top.getTotal().getRequests();
     }
 
-    private static TopResponse measureReads(Node node) {
+    /** Measures again if the reads have outlasted the interval, whatever it has counted. */
+    private static TopResponse measureReads(Node node, int intervalMillis) {
+        long start = System.nanoTime();
         var top =
                 node.services()
                         .top()
-                        .measure(TopRequest.newBuilder().setIntervalMillis(100).build());
+                        .measure(TopRequest.newBuilder().setIntervalMillis(intervalMillis).build());
         for (Origin origin : new Origin[] {new Origin("h:1", "grpc"), Origin.UNKNOWN}) {
             Caller caller = node.tenant().callers().anonymous(origin, Runnable::run);
             RangePieces pieces =
@@ -71,6 +69,12 @@ final class CountedReadsTest {
                 pieces.next().toCompletableFuture().join();
             }
         }
-        return top.toCompletableFuture().join();
+        long tookMillis = (System.nanoTime() - start) / 1_000_000;
+        TopResponse counted = top.toCompletableFuture().join();
+        if (tookMillis < intervalMillis) {
+            return counted;
+        }
+        System.out.printf("repeating, because the reads took %d ms%n", tookMillis);
+        return measureReads(node, 2 * intervalMillis);
     }
 }

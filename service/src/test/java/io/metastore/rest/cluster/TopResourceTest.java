@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class TopResourceTest {
     @RegisterExtension static final RestFixture REST = new RestFixture();
 
-    private static final int ATTEMPTS_MAX = 20;
+    private static final int ROUNDS_MIN = 3;
 
     @Test
     @Tag("real-time")
@@ -25,11 +25,7 @@ final class TopResourceTest {
         JsonNode top;
         var watch = REST.http().request("/api/v1/watch?prefix=top/").build();
         try (var unused = REST.http().client().send(watch, BodyHandlers.ofInputStream()).body()) {
-            top = measureWhileBusy();
-            // On a busy machine, an interval may end before the first requests do.
-            for (int i = 0; i < ATTEMPTS_MAX && top.at("/total/writes").asDouble() < 3; i++) {
-                top = measureWhileBusy();
-            }
+            top = measureWhileBusy(1);
         }
 
         assertThat(top.at("/members/0/state").asText()).isEqualTo("counted");
@@ -44,14 +40,25 @@ final class TopResourceTest {
         assertThat(top.at("/keys/1/load/bytes").asDouble()).isPositive();
     }
 
-    private static JsonNode measureWhileBusy() throws Exception {
-        var request = REST.http().request("/api/v1/top?interval=1s&sort=writes").build();
+    /** Measures again if the interval had no room for a few rounds, whatever it has counted. */
+    private static JsonNode measureWhileBusy(int seconds) throws Exception {
+        var request =
+                REST.http().request("/api/v1/top?sort=writes&interval=" + seconds + "s").build();
+        long longestMillis = 0;
+        long before = System.nanoTime();
         var answer = REST.http().client().sendAsync(request, BodyHandlers.ofString());
-        while (!answer.isDone()) {
+        do {
             REST.put("/kv/top/%FF", "value");
             REST.get("/kv?prefix=top/");
-        }
+            long now = System.nanoTime();
+            longestMillis = Math.max(longestMillis, (now - before) / 1_000_000);
+            before = now;
+        } while (!answer.isDone());
         assertThat(answer.join().statusCode()).as(answer.join().body()).isEqualTo(200);
+        if (longestMillis * (ROUNDS_MIN + 1) > 1000L * seconds) {
+            System.out.printf("repeating, because a write and a list took %d ms%n", longestMillis);
+            return measureWhileBusy(2 * seconds);
+        }
         return json(answer.join()).get("data");
     }
 
