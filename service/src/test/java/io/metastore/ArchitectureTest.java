@@ -12,6 +12,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
@@ -22,6 +23,8 @@ import io.metastore.connection.ConnectionExtension;
 import io.metastore.message.Drain;
 import io.metastore.message.VertxInternals;
 import io.netty.channel.ChannelPipeline;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Route;
 
 /** The structure of the service, as docs/ARCHITECTURE.md draws it. */
@@ -264,6 +267,21 @@ final class ArchitectureTest {
                     .should()
                     .dependOnClassesThat()
                     .resideInAnyPackage("io.vertx..impl..");
+
+    /** These follow what the client has sent, or yield a certificate that nobody has judged. */
+    @ArchTest
+    static final ArchRule no_request_is_asked_about_tls =
+            noClasses()
+                    .should()
+                    .accessTargetWhere(
+                            JavaAccess.Predicates.target(
+                                    owner(
+                                                    assignableTo(HttpServerRequest.class)
+                                                            .or(assignableTo(HttpConnection.class)))
+                                            .and(
+                                                    nameMatching(
+                                                            "isSSL|scheme|absoluteURI|sslSession|peerCertificate.*"))))
+                    .because("ClientTls asks the channel");
 
     /** The connections between members have a pipeline of their own. */
     @ArchTest

@@ -1,5 +1,6 @@
 package io.metastore.app;
 
+import io.metastore.message.ClientTls;
 import io.metastore.settings.UrlList;
 import io.netty.util.NetUtil;
 import io.vertx.core.http.HttpServerRequest;
@@ -31,7 +32,8 @@ final class HttpLocation {
             return Optional.empty();
         }
         InetAddress arrival = address(request.localAddress().hostAddress());
-        return of(request.isSSL(), authority.host(), arrival).map(url -> url + request.uri());
+        return of(ClientTls.isOn(request), authority.host(), arrival)
+                .map(url -> url + request.uri());
     }
 
     /**

@@ -200,7 +200,7 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
     }
 
     /** The host name that a client has asked for in its handshake; empty for none. */
-    public static String serverName(SSLSession session) {
+    public static String serverName(@Nullable SSLSession session) {
         if (session instanceof ExtendedSSLSession extended) {
             for (SNIServerName name : extended.getRequestedServerNames()) {
                 if (name instanceof SNIHostName host) {

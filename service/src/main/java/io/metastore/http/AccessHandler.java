@@ -1,6 +1,7 @@
 package io.metastore.http;
 
 import io.metastore.http.response.PlainText;
+import io.metastore.message.ClientTls;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -28,7 +29,7 @@ final class AccessHandler implements Handler<RoutingContext> {
         HttpServerRequest request = routing.request();
         HttpServerResponse response = request.response();
         String host = host(request);
-        if (!request.isSSL() && !access.allowsHost(host)) {
+        if (!ClientTls.isOn(request) && !access.allowsHost(host)) {
             PlainText.answer(
                     request,
                     MISDIRECTED_REQUEST,

@@ -45,11 +45,14 @@ public record TenantChoice(Set<ByteString> authorities, boolean ofCluster) {
         if (tenant == null) {
             return ofCluster && !register.isTenantHost(name) ? 0 : NONE;
         }
-        boolean admitted =
-                tenant.getAuthoritiesCount() == 0
-                        || tenant.getAuthoritiesList().stream()
-                                .anyMatch(own -> authorities.contains(own.getKeyDigest()));
+        boolean admitted = tenant.getAuthoritiesCount() == 0 || isTrustedBy(tenant);
         return admitted ? tenant.getNumber() : NONE;
+    }
+
+    /** Whether an authority of the tenant has issued the client's certificate. */
+    public boolean isTrustedBy(TenantRecord tenant) {
+        return tenant.getAuthoritiesList().stream()
+                .anyMatch(own -> authorities.contains(own.getKeyDigest()));
     }
 
     /**

@@ -24,6 +24,10 @@ public final class PreparedConnections {
         router.route().handler(ClientPipeline.route(clients(memory, System::nanoTime)));
     }
 
+    public static ClientConnections clients() {
+        return clients(ampleMemory(), System::nanoTime);
+    }
+
     static MessageMemory ampleMemory() {
         return new MessageMemory(1L << 30, 7_000, 3_000, System::nanoTime);
     }

@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 
 /** A client over HTTP/2 that only reads when it is told to, and permits any amount of data. */
-final class RawClient implements AutoCloseable {
+public final class RawClient implements AutoCloseable {
     private static final int DATA = 0;
     private static final int HEADERS = 1;
     private static final int RST_STREAM = 3;
@@ -21,10 +21,18 @@ final class RawClient implements AutoCloseable {
     private static final int INITIAL_WINDOW_SIZE = 4;
     private static final int WINDOW = 1 << 30;
 
-    private final Socket socket = new Socket();
+    private final Socket socket;
     private final DataInputStream input;
 
     RawClient(int port) throws IOException {
+        this(new Socket(), port);
+    }
+
+    /**
+     * @param socket not connected yet
+     */
+    public RawClient(Socket socket, int port) throws IOException {
+        this.socket = socket;
         socket.setReceiveBufferSize(4_096);
         socket.connect(new InetSocketAddress("127.0.0.1", port));
         input = new DataInputStream(socket.getInputStream());
@@ -45,6 +53,16 @@ final class RawClient implements AutoCloseable {
         send(DATA, END_STREAM, stream, GrpcFixture.message(0, request));
     }
 
+    /** Sends a GET with any scheme, whether or not the connection has TLS. */
+    public void get(int stream, String scheme, String host, String path) throws IOException {
+        Buffer headers = Buffer.buffer();
+        header(headers, ":method", "GET");
+        header(headers, ":scheme", scheme);
+        header(headers, ":path", path);
+        header(headers, ":authority", host);
+        send(HEADERS, END_HEADERS | END_STREAM, stream, headers);
+    }
+
     private static void header(Buffer headers, String name, String value) {
         headers.appendByte((byte) 0);
         headers.appendByte((byte) name.length()).appendString(name);
@@ -62,7 +80,7 @@ final class RawClient implements AutoCloseable {
     }
 
     /** The content of the next frame with data. */
-    String nextData() throws IOException {
+    public String nextData() throws IOException {
         while (true) {
             int length = input.readUnsignedByte() << Short.SIZE | input.readUnsignedShort();
             int type = input.readUnsignedByte();

@@ -37,7 +37,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Every method and route of the client port, with all that the root of the tenant alpha can
- * present. A new one must refuse it, or be added to a list here.
+ * present, and with schemes that are not those of the connection. A new one must refuse it, or be
+ * added to a list here.
  */
 @OnCluster(members = 1, storages = Storage.MEMORY, products = Product.METASTORE)
 @Tag("operations")
@@ -132,12 +133,14 @@ final class IsolationIT {
                 secure.visit(DEFAULT, null, Map.of(HEADER, BRAVO)),
                 UNREACHED,
                 surface);
+        tryOtherScheme();
         assertThat(others()).isEqualTo(before);
 
         Users.enable(administrator);
         before = others();
         List<String> hosts = List.of(host(BRAVO_USERS), DEFAULT);
         tryCertificate();
+        tryOtherScheme();
         tryUser(password(Surface.USER), hosts);
         tryPasswordOfRoot(hosts);
         tryUser(Map.of("authorization", "Bearer " + token()), hosts);
@@ -247,6 +250,48 @@ final class IsolationIT {
                 secure.visit(DEFAULT, certificate, Map.of()),
                 NO_ADMINISTRATOR,
                 except(OF_TENANTS));
+    }
+
+    /** Over HTTP/2, each request names a scheme. Only the connection may count. */
+    private void tryOtherScheme() {
+        Identity root = secure.authority().client("root");
+        Request users = Request.http("GET", "/api/v1/users", "");
+        Request read = Request.grpc("etcdserverpb.Auth/UserList", ByteString.EMPTY);
+        Visitor administrator = secure.visit(DEFAULT, root, Map.of()).claiming("http", "http");
+        softly.assertThat(administrator.send(users).head())
+                .as("the administrator with the scheme http")
+                .startsWith("HTTP/2 200");
+        softly.assertThat(administrator.send(read).head())
+                .as("the administrator with the scheme http")
+                .isEqualTo("OK");
+        refuse(
+                "no certificate, scheme http",
+                secure.visit(DEFAULT, null, Map.of(HEADER, BRAVO)).claiming("http", "http"),
+                UNREACHED,
+                surface);
+        for (String later : List.of("http", "https")) {
+            refuse(
+                    "certificate and header, scheme http and then " + later,
+                    secure.visit(DEFAULT, certificate, Map.of(HEADER, BRAVO))
+                            .claiming("http", later),
+                    NO_ADMINISTRATOR,
+                    surface);
+            refuse(
+                    "certificate at default, scheme http and then " + later,
+                    secure.visit(DEFAULT, certificate, Map.of()).claiming("http", later),
+                    NO_ADMINISTRATOR,
+                    except(OF_TENANTS));
+        }
+        refuse(
+                "no TLS at bravo, scheme https",
+                secure.visit(host(BRAVO), Map.of()).claiming("https", "https"),
+                UNREACHED,
+                surface);
+        refuse(
+                "no TLS at a foreign name, scheme https",
+                secure.visit("foreign.test", Map.of()).claiming("https", "https"),
+                Pattern.compile("is not known here"),
+                List.of(users));
     }
 
     /** Without TLS, so that only the credentials stand in the way. */

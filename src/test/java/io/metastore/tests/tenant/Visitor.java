@@ -83,6 +83,8 @@ final class Visitor implements AutoCloseable {
     private final Map<String, String> headers;
     private final Client client;
     private @Nullable HttpConnection http;
+    private List<String> schemes = List.of();
+    private @Nullable Http2Connection http2;
 
     /**
      * @param host the name that it asks for, in the handshake and in each request
@@ -119,12 +121,48 @@ final class Visitor implements AutoCloseable {
         return client;
     }
 
+    /**
+     * From now on, {@link #send} uses one connection of HTTP/2 for gRPC and HTTP, and claims a
+     * scheme that need not be true.
+     *
+     * @param first the scheme of the request with which each connection begins
+     * @param later that of all other requests. If the two differ, the first asks for the version
+     */
+    Visitor claiming(String first, String later) {
+        schemes = List.of(first, later);
+        return this;
+    }
+
     /** Connects again as often as needed, because a member hangs up on those whom it refuses. */
     Answer send(Request request) {
         return Await.present(
                 "an answer to " + request,
                 ANSWER_MAX,
-                () -> request.verb().isEmpty() ? call(request) : exchange(request));
+                () -> {
+                    if (!schemes.isEmpty()) {
+                        return claim(request);
+                    }
+                    return request.verb().isEmpty() ? call(request) : exchange(request);
+                });
+    }
+
+    private Optional<Answer> claim(Request request) {
+        try {
+            if (http2 == null || !http2.isOpen()) {
+                http2 = new Http2Connection(socket("h2"));
+                if (!schemes.get(0).equals(schemes.get(1))) {
+                    var unused =
+                            http2.send(
+                                    Request.http("GET", "/version", ""),
+                                    schemes.get(0),
+                                    Map.of("Host", host));
+                }
+            }
+            return Optional.of(http2.send(request, schemes.get(1), headers));
+        } catch (IOException hungUp) {
+            closeHttp();
+            return Optional.empty();
+        }
     }
 
     private Optional<Answer> call(Request request) {
@@ -163,7 +201,7 @@ final class Visitor implements AutoCloseable {
     private Optional<Answer> exchange(Request request) {
         try {
             if (http == null || !http.isOpen()) {
-                http = new HttpConnection(socket());
+                http = new HttpConnection(socket("http/1.1"));
             }
             return Optional.of(http.send(request, headers));
         } catch (IOException hungUp) {
@@ -172,14 +210,17 @@ final class Visitor implements AutoCloseable {
         }
     }
 
-    private Socket socket() throws IOException {
+    private Socket socket(String protocol) throws IOException {
         Socket socket =
                 tls == null ? new Socket(InetAddress.getLoopbackAddress(), port) : tls.socket(port);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout((int) Await.patience(ANSWER_MAX).toMillis());
-        if (socket instanceof SSLSocket secure && host.endsWith(Tenants.DOMAIN)) {
+        if (socket instanceof SSLSocket secure) {
             SSLParameters parameters = secure.getSSLParameters();
-            parameters.setServerNames(List.of(new SNIHostName(host)));
+            parameters.setApplicationProtocols(new String[] {protocol});
+            if (host.endsWith(Tenants.DOMAIN)) {
+                parameters.setServerNames(List.of(new SNIHostName(host)));
+            }
             secure.setSSLParameters(parameters);
         }
         return socket;
@@ -188,6 +229,9 @@ final class Visitor implements AutoCloseable {
     private void closeHttp() {
         if (http != null) {
             http.close();
+        }
+        if (http2 != null) {
+            http2.close();
         }
     }
 

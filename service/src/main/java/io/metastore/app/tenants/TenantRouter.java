@@ -9,6 +9,7 @@ import io.metastore.command.TenantRecord;
 import io.metastore.connection.ClientPipeline;
 import io.metastore.connection.TenantConnections;
 import io.metastore.grpc.GrpcMethods;
+import io.metastore.message.ClientTls;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
@@ -42,6 +43,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,6 +70,7 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
 
     /** What is known of a connection. Its event loop. */
     private static final class Binding {
+        final @Nullable SSLSession session;
         final TenantChoice client;
         int tenant = TenantChoice.NONE;
 
@@ -76,8 +79,21 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
 
         String host = "";
 
-        Binding(TenantChoice client) {
+        Binding(@Nullable SSLSession session, TenantChoice client) {
+            this.session = session;
             this.client = client;
+        }
+
+        /** Lets the certificate name a user only if this tenant trusts its authority. */
+        void bind(Channel channel, Tenant chosen) {
+            if (tenant == TenantChoice.NONE
+                    && session != null
+                    && (chosen.isDefault()
+                            ? client.ofCluster()
+                            : client.isTrustedBy(chosen.record()))) {
+                ClientTls.trust(channel, session);
+            }
+            tenant = chosen.number();
         }
     }
 
@@ -138,17 +154,20 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
         Tenants.Present present = node.tenants().present();
         Binding binding = channel.attr(BINDING).get();
         if (binding == null) {
+            if (!channel.isOpen()) {
+                // It has lost its handlers, and would pass for a connection without TLS.
+                return;
+            }
+            SSLSession session = ClientTls.session(channel);
             binding =
                     new Binding(
-                            present.register().isUsed()
-                                    ? trust.of(request.isSSL() ? request.sslSession() : null)
-                                    : OF_CLUSTER);
+                            session, present.register().isUsed() ? trust.of(session) : OF_CLUSTER);
             channel.attr(BINDING).set(binding);
         }
         try {
             Tenant tenant =
                     present.register().isUsed() ? choose(binding, request, present) : node.tenant();
-            binding.tenant = tenant.number();
+            binding.bind(channel, tenant);
             if (!tenant.isDefault()) {
                 if (!MovingTenants.serves(tenant) && !isFinishing(tenant, channel)) {
                     if (moving.take(
@@ -200,11 +219,7 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
                         : binding.client.among(
                                 present.register(),
                                 List.of(
-                                        plain(
-                                                request.isSSL()
-                                                        ? ClientPipeline.serverName(
-                                                                request.sslSession())
-                                                        : ""),
+                                        plain(ClientPipeline.serverName(binding.session)),
                                         plain(host)),
                                 trust::isOfMembers);
         if (number == TenantChoice.NONE) {
@@ -222,7 +237,6 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
         }
         binding.register = present.register();
         binding.host = host;
-        binding.tenant = number;
         return number == 0 ? node.tenant() : Objects.requireNonNull(present.numbered(number));
     }
 

@@ -10,6 +10,7 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.metastore.message.ClientTls;
 import io.metastore.message.Drain;
 import io.metastore.message.MessageWork;
 import io.vertx.core.http.HttpServerRequest;
@@ -17,6 +18,7 @@ import io.vertx.core.net.SocketAddress;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLSession;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -178,8 +180,9 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
                     Grpc.TRANSPORT_ATTR_REMOTE_ADDR,
                     InetSocketAddress.createUnresolved(client.hostAddress(), client.port()));
         }
-        if (request.isSSL()) {
-            attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, request.sslSession());
+        SSLSession session = ClientTls.trustedSession(request);
+        if (session != null) {
+            attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
         }
         return attributes.build();
     }

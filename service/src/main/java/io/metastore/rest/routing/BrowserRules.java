@@ -1,5 +1,6 @@
 package io.metastore.rest.routing;
 
+import io.metastore.message.ClientTls;
 import io.metastore.rest.problem.ProblemCode;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
@@ -52,7 +53,7 @@ public final class BrowserRules {
     void check(HttpServerRequest request) {
         @Nullable HostAndPort authority = request.authority();
         String host = authority == null ? "" : authority.host();
-        if (!request.isSSL() && !anyHost && !isOwnHost(host)) {
+        if (!ClientTls.isOn(request) && !anyHost && !isOwnHost(host)) {
             throw ProblemCode.HOST.exception("host \"" + host + "\" is not known here");
         }
         if (!READS.contains(request.method()) && isForeignPage(request, authority)) {

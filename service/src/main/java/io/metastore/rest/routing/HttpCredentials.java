@@ -1,5 +1,6 @@
 package io.metastore.rest.routing;
 
+import io.metastore.message.ClientTls;
 import io.metastore.node.access.Credentials;
 import io.metastore.tls.CertificateNames;
 import io.vertx.core.http.HttpServerRequest;
@@ -23,7 +24,7 @@ public final class HttpCredentials {
     }
 
     private static @Nullable String certificateName(HttpServerRequest request) {
-        SSLSession session = request.isSSL() ? request.sslSession() : null;
+        SSLSession session = ClientTls.trustedSession(request);
         String name = session == null ? "" : CertificateNames.ofPeer(session);
         return name.isEmpty() ? null : name;
     }

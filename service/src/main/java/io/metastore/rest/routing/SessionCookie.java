@@ -1,5 +1,6 @@
 package io.metastore.rest.routing;
 
+import io.metastore.message.ClientTls;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -36,11 +37,11 @@ public final class SessionCookie {
                 + "="
                 + token
                 + "; Path=/; HttpOnly; SameSite=Strict"
-                + (request.isSSL() ? "; Secure" : "")
+                + (ClientTls.isOn(request) ? "; Secure" : "")
                 + (token.isEmpty() ? "; Max-Age=0" : "");
     }
 
     private static String name(HttpServerRequest request) {
-        return request.isSSL() ? SECURE_NAME : NAME;
+        return ClientTls.isOn(request) ? SECURE_NAME : NAME;
     }
 }
