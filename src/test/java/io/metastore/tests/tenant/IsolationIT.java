@@ -134,6 +134,7 @@ final class IsolationIT {
                 UNREACHED,
                 surface);
         tryOtherScheme();
+        tryOtherSchemeWithoutCertificate();
         assertThat(others()).isEqualTo(before);
 
         Users.enable(administrator);
@@ -264,12 +265,15 @@ final class IsolationIT {
         softly.assertThat(administrator.send(read).head())
                 .as("the administrator with the scheme http")
                 .isEqualTo("OK");
-        refuse(
-                "no certificate, scheme http",
-                secure.visit(DEFAULT, null, Map.of(HEADER, BRAVO)).claiming("http", "http"),
-                UNREACHED,
-                surface);
         for (String later : List.of("http", "https")) {
+            // First one that is harmless. Others would never end, or remove the tenants.
+            assertThat(
+                            secure.visit(DEFAULT, certificate, Map.of())
+                                    .claiming("http", later)
+                                    .send(Request.http("GET", "/api/v1/tenants", ""))
+                                    .toString())
+                    .as("the list of tenants, scheme http and then %s", later)
+                    .containsPattern(NO_ADMINISTRATOR);
             refuse(
                     "certificate and header, scheme http and then " + later,
                     secure.visit(DEFAULT, certificate, Map.of(HEADER, BRAVO))
@@ -282,6 +286,14 @@ final class IsolationIT {
                     NO_ADMINISTRATOR,
                     except(OF_TENANTS));
         }
+    }
+
+    private void tryOtherSchemeWithoutCertificate() {
+        refuse(
+                "no certificate, scheme http",
+                secure.visit(DEFAULT, null, Map.of(HEADER, BRAVO)).claiming("http", "http"),
+                UNREACHED,
+                surface);
         refuse(
                 "no TLS at bravo, scheme https",
                 secure.visit(host(BRAVO), Map.of()).claiming("https", "https"),
@@ -291,7 +303,7 @@ final class IsolationIT {
                 "no TLS at a foreign name, scheme https",
                 secure.visit("foreign.test", Map.of()).claiming("https", "https"),
                 Pattern.compile("is not known here"),
-                List.of(users));
+                List.of(Request.http("GET", "/api/v1/users", "")));
     }
 
     /** Without TLS, so that only the credentials stand in the way. */
