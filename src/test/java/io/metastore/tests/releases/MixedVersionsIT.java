@@ -15,9 +15,11 @@ import io.metastore.api.admin.FinishUpgradeRequest;
 import io.metastore.api.admin.FinishUpgradeResponse;
 import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.api.admin.VersionRequest;
+import io.metastore.api.etcdserverpb.AuthUserListRequest;
 import io.metastore.api.etcdserverpb.HashRequest;
 import io.metastore.api.etcdserverpb.MemberAddRequest;
 import io.metastore.api.etcdserverpb.MoveLeaderRequest;
+import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
 import io.metastore.tests.client.Dump;
@@ -46,13 +48,15 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Three members go from the last release to this build, back, and forth again, one by one, while
- * clients write and watch. Then the upgrade is finished, and the cluster gains a tenant.
+ * clients write and watch. Then the upgrade is finished, and the cluster gains a tenant. If the
+ * release has tenants, another one goes through all steps.
  */
 @Tag("release")
 @OnCluster(members = 3, products = Product.METASTORE, storages = Storage.MIXED)
 final class MixedVersionsIT {
     private static final int TENANTS_LEVEL = 7;
     private static final String TENANT = "acme";
+    private static final String TENANT_OF_RELEASE = "early";
     private static final int WRITERS = 3;
     private static final int WRITES_PER_STEP = 50;
     private static final long LONG_TTL_SECONDS = 3_600;
@@ -108,6 +112,9 @@ final class MixedVersionsIT {
         Await.until("equal hashes of the whole state", STEP_MAX, this::hasOneStateHash);
         assertTimesBeginWithTheFinish(first);
         cluster.members().forEach(MixedVersionsIT::assertThatItServesTheTenant);
+        if (releaseLevel >= TENANTS_LEVEL) {
+            cluster.members().forEach(this::assertThatItHasEachStepInTheTenant);
+        }
         if (Contents.level(cluster.client()) > releaseLevel) {
             assertThatTheReleaseRejectsItsDirectory(cluster.followers().get(0));
             assertThatTheReleaseCannotJoin();
@@ -141,6 +148,9 @@ final class MixedVersionsIT {
             member.signIn(token);
         }
         releaseLevel = Contents.level(cluster.client());
+        if (releaseLevel >= TENANTS_LEVEL) {
+            new Tenants(cluster.client()).addOpen(TENANT_OF_RELEASE);
+        }
     }
 
     /**
@@ -199,6 +209,16 @@ final class MixedVersionsIT {
         long lasting = root.lease().leaseGrant(grant(LONG_TTL_SECONDS)).getID();
         root.kv().put(put(user + "/lasting", "v", lasting));
         leases.put(user, lasting);
+        if (releaseLevel >= TENANTS_LEVEL) {
+            Client tenant = root.inTenant(TENANT_OF_RELEASE);
+            Users.add(tenant, user);
+            tenant.kv()
+                    .put(
+                            put(
+                                    user,
+                                    "v",
+                                    tenant.lease().leaseGrant(grant(LONG_TTL_SECONDS)).getID()));
+        }
         // The members raise this TTL to their minimum. It runs out during a later step.
         root.kv().put(put("expiring/" + user, "v", root.lease().leaseGrant(grant(1)).getID()));
     }
@@ -283,6 +303,23 @@ final class MixedVersionsIT {
             assertThat(Dump.keys(client, client.revision()))
                     .singleElement()
                     .satisfies(key -> assertThat(key.getModRevision()).isEqualTo(2));
+        }
+    }
+
+    private void assertThatItHasEachStepInTheTenant(Member member) {
+        try (Client client = member.connect(TENANT_OF_RELEASE)) {
+            List<KeyValue> keys = Dump.keys(client, client.revision());
+            assertThat(keys)
+                    .extracting(key -> key.getKey().toStringUtf8())
+                    .containsExactlyInAnyOrderElementsOf(leases.keySet());
+            assertThat(keys)
+                    .extracting(KeyValue::getLease)
+                    .containsExactlyInAnyOrderElementsOf(Dump.leases(client));
+            assertThat(
+                            client.auth()
+                                    .userList(AuthUserListRequest.getDefaultInstance())
+                                    .getUsersList())
+                    .containsExactlyInAnyOrderElementsOf(leases.keySet());
         }
     }
 
