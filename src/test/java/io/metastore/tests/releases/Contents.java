@@ -7,6 +7,9 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.admin.Index;
+import io.metastore.api.admin.IndexStatus;
+import io.metastore.api.admin.ListIndexesRequest;
 import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.authpb.Permission;
@@ -22,9 +25,13 @@ import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.etcdserverpb.MemberListResponse;
 import io.metastore.api.mvccpb.KeyValue;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantLimits;
+import io.metastore.api.tenant.TenantSettings;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
 import io.metastore.tests.client.Dump;
+import io.metastore.tests.client.Tenants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +46,8 @@ final class Contents {
     /** Starts the lines that a restored backup does not keep, because it is a new cluster. */
     private static final String CLUSTER = "cluster ";
 
+    private static final String TENANT = "tenant ";
+
     private final Client client;
     private final List<String> lines = new ArrayList<>();
 
@@ -50,6 +59,15 @@ final class Contents {
      * @param client that of root, for a member that has been compacted and gets no writes
      */
     static List<String> of(Client client, Recording recording) {
+        Contents contents = ofOne(client, recording);
+        contents.addCluster();
+        if (recording.hasTenants()) {
+            new Tenants(client).list().forEach(tenant -> contents.addTenant(tenant, recording));
+        }
+        return contents.lines;
+    }
+
+    private static Contents ofOne(Client client, Recording recording) {
         Contents contents = new Contents(client);
         contents.addHistory();
         contents.addLeases();
@@ -60,28 +78,40 @@ final class Contents {
             contents.addUsers();
             contents.addRoles();
         }
-        contents.addCluster();
-        return contents.lines;
+        if (recording.hasTenants()) {
+            contents.addIndexes();
+        }
+        return contents;
+    }
+
+    /** The lines of one tenant, in the form of those of "default". */
+    static List<String> ofTenant(List<String> lines, String name) {
+        String start = TENANT + name + " ";
+        return lines.stream()
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.substring(start.length()))
+                .toList();
     }
 
     static List<String> withoutCluster(List<String> lines) {
         return lines.stream().filter(line -> !line.startsWith(CLUSTER)).toList();
     }
 
-    /** The values, leases, users and roles, which every copy of a cluster must have. */
+    /** The values, leases, users, roles and indexes, which every copy of a cluster must have. */
     static List<String> present(Client client) {
         Contents contents = new Contents(client);
         contents.lines.addAll(values(client));
         contents.addLeases();
         contents.addUsers();
         contents.addRoles();
+        contents.addIndexes();
         return contents.lines;
     }
 
     /** The same from the lines of {@link #of}. */
     static List<String> present(List<String> lines) {
         return lines.stream()
-                .filter(line -> line.matches("(value|lease|auth|user|role|permission) .*"))
+                .filter(line -> line.matches("(value|lease|auth|user|role|permission|index) .*"))
                 .toList();
     }
 
@@ -146,6 +176,47 @@ final class Contents {
                         role, one.getPermType(), text(one.getKey()), text(one.getRangeEnd()));
             }
         }
+    }
+
+    private void addIndexes() {
+        var request = ListIndexesRequest.getDefaultInstance();
+        for (IndexStatus status : client.admin().listIndexes(request).getIndexesList()) {
+            Index index = status.getIndex();
+            add("index %s %s %s", index.getName(), text(index.getPrefix()), index.getField());
+        }
+    }
+
+    private void addTenant(TenantInfo tenant, Recording recording) {
+        add(CLUSTER + TENANT + "%s id=%x", tenant.getName(), tenant.getClusterId());
+        Contents own = ofOne(client.inTenant(tenant.getName()), recording);
+        own.lines.addAll(settings(tenant));
+        own.add("state mode=%s place=%s", tenant.getMode(), tenant.getPlace());
+        own.lines.forEach(line -> add(TENANT + "%s %s", tenant.getName(), line));
+    }
+
+    /** Names each limit, so that one of a later release adds nothing. */
+    static List<String> settings(TenantInfo tenant) {
+        TenantSettings settings = tenant.getSettings();
+        TenantLimits limits = settings.getLimits();
+        return List.of(
+                "settings hosts=" + List.copyOf(settings.getHosts().getValuesList()),
+                "settings open=" + settings.getOpen(),
+                "settings authorities="
+                        + String.join("", settings.getAuthorities().getValuesList())
+                                .replaceAll("\\R", ""),
+                "settings limits="
+                        + List.of(
+                                limits.getQuotaBytes(),
+                                limits.getRetentionSeconds(),
+                                limits.getWritesPerSecond(),
+                                limits.getWriteBytesPerSecond(),
+                                limits.getReadsPerSecond(),
+                                limits.getReadBytesPerSecond(),
+                                limits.getScanPercent(),
+                                limits.getWatchers(),
+                                limits.getConnections(),
+                                limits.getLeases(),
+                                limits.getKeysPerWrite()));
     }
 
     private void addCluster() {

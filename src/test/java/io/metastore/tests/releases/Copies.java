@@ -19,10 +19,16 @@ import java.util.regex.Pattern;
 final class Copies implements AutoCloseable {
     private static final Duration COPY_MAX = Duration.ofMinutes(1);
 
+    /** What a ready agent may lack: three intervals and ten seconds. */
+    private static final int AGENT_LAG_SECONDS = 13;
+
     private final Launcher launcher;
     private final Member source;
     private final Tool program;
     private final List<Process> processes = new ArrayList<>();
+
+    /** The metrics URLs of the agents. */
+    private final List<String> agents = new ArrayList<>();
 
     /** For each copy, whether it has everything up to a time in seconds since 1970. */
     private final List<DoublePredicate> reached = new ArrayList<>();
@@ -41,17 +47,21 @@ final class Copies implements AutoCloseable {
         command.addAll(List.of("--endpoints=" + source.clientUrl(), Users.flag(Users.ROOT)));
         command.addAll(List.of("--interval=1s", "--listen-metrics-url=" + url));
         start(command);
+        agents.add(url);
         reached.add(time -> metric(url, "backup_restorable_timestamp_seconds") > time);
     }
 
-    void follow(Member standby) throws IOException {
-        start(
+    void follow(Member standby, boolean allTenants) throws IOException {
+        List<String> command = new ArrayList<>(List.of("standby", "follow"));
+        command.addAll(
                 List.of(
-                        "standby",
-                        "follow",
                         "--from=" + source.clientUrl(),
                         Users.flag(Users.ROOT).replace("--user", "--from-user"),
                         "--endpoints=" + standby.clientUrl()));
+        if (allTenants) {
+            command.add("--all-tenants");
+        }
+        start(command);
         String url = standby.clientUrl();
         reached.add(
                 time ->
@@ -66,6 +76,22 @@ final class Copies implements AutoCloseable {
                 "all copies have caught up",
                 COPY_MAX,
                 () -> reached.stream().allMatch(copy -> copy.test(time)));
+    }
+
+    /** Waits until the agents have the present of all tenants. Of these, they tell no times. */
+    void awaitTenants(int count) {
+        double time = now() + 1 + AGENT_LAG_SECONDS;
+        Await.until(
+                "the agents have all tenants",
+                COPY_MAX,
+                () ->
+                        now() > time
+                                && agents.stream()
+                                        .allMatch(
+                                                url ->
+                                                        metric(url, "backup_tenants") == count
+                                                                && metric(url, "backup_ready")
+                                                                        == 1));
     }
 
     private void start(List<String> arguments) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
 import io.metastore.tests.client.Dump;
+import io.metastore.tests.client.Tenants;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Product;
@@ -35,18 +36,21 @@ final class Recorder {
 
     private final Launcher launcher;
     private final Recording recording = Recording.of(System.getProperty("e2e.commit"));
+    private final TenantSample tenants;
 
     Recorder(Launcher launcher) {
         this.launcher = launcher;
+        tenants = new TenantSample(launcher, recording);
     }
 
     @Test
     void record() throws IOException {
         // A recording is never replaced.
         Files.createDirectory(recording.directory());
+        String authority = recording.hasTenants() ? tenants.recordAuthority() : "";
         for (String engine : Recording.ENGINES) {
             Member member = launcher.prepare("--storage", engine).member(0);
-            writeSnapshot(member);
+            writeSnapshot(member, authority);
             writeLog(member, engine);
             Files.write(recording.contents(engine), Contents.of(member.client(), recording));
             if (engine.equals(Recording.SAVED_ENGINE)) {
@@ -55,28 +59,49 @@ final class Recorder {
             member.kill();
             pack(member.dataDir(), recording.dataDirectory(engine));
         }
+        if (recording.hasTenants()) {
+            Files.writeString(recording.pool(), PoolSample.FILE);
+            Files.write(
+                    recording.poolContents(),
+                    PoolSample.read(Tool.RELEASE, recording, launcher.newDirectory()));
+        }
     }
 
-    private void writeSnapshot(Member member) {
-        member.startRelease("--snapshot-count", "50");
+    private void writeSnapshot(Member member, String authority) throws IOException {
+        member.startRelease(tenants.flags(member, "--snapshot-count", "50"));
         member.awaitReady();
         if (recording.hasLevelSix()) {
             Await.until("level 6", SNAPSHOT_MAX, () -> Contents.level(member.client()) >= 6);
+        }
+        if (recording.hasTenants()) {
+            Await.until("level 7", SNAPSHOT_MAX, () -> Contents.level(member.client()) >= 7);
         }
         if (recording.hasUsers()) {
             Users.enable(member.client());
             member.signIn(Users.token(member.client(), Users.ROOT));
         }
         Sample.write(member.client(), 0, recording);
+        if (recording.hasTenants()) {
+            TenantSample.writeFirstRound(member.client(), authority);
+        }
         Snapshots.awaitAfter(member, member.client().status().getRaftIndex(), SNAPSHOT_MAX);
         member.kill();
     }
 
     private void writeLog(Member member, String engine) throws IOException {
-        member.startRelease();
+        member.startRelease(tenants.flags(member));
         member.awaitReady();
         long before = member.client().status().getRaftIndex();
-        Runnable write = () -> Sample.write(member.client(), 1, recording);
+        if (recording.hasTenants()) {
+            TenantSample.removeOne(member.client());
+        }
+        Runnable write =
+                () -> {
+                    Sample.write(member.client(), 1, recording);
+                    if (recording.hasTenants()) {
+                        TenantSample.writeSecondRound(member.client());
+                    }
+                };
         if (recording.hasLevelSix() && engine.equals(Recording.SAVED_ENGINE)) {
             copyWhile(member, write);
         } else {
@@ -92,13 +117,16 @@ final class Recorder {
         Path plain = launcher.newDirectory();
         Path encrypted = launcher.newDirectory();
         Member standby = launcher.prepare("--storage", Recording.SAVED_ENGINE).member(0);
-        standby.startRelease();
+        standby.startRelease(tenants.flags(standby));
         standby.awaitReady();
         try (Copies copies = new Copies(launcher, member, Tool.RELEASE)) {
             copies.backUp(plain.toString());
             copies.backUp(encrypted.toString(), Recording.keyFlag(launcher.newDirectory()));
-            copies.follow(standby);
+            copies.follow(standby, recording.hasTenants());
             copies.awaitNow();
+            if (recording.hasTenants()) {
+                copies.awaitTenants(1);
+            }
             write.run();
             copies.awaitNow();
             Client copy = standby.client().signedIn(Users.token(standby.client(), Users.ROOT));
@@ -106,6 +134,13 @@ final class Recorder {
                     "the standby has the same leases",
                     SNAPSHOT_MAX,
                     () -> Dump.leases(copy).equals(Dump.leases(member.client())));
+            if (recording.hasTenants()) {
+                copies.awaitTenants(TenantSample.NAMES.size());
+                Await.until(
+                        "the standby has the same tenants",
+                        SNAPSHOT_MAX,
+                        () -> copied(copy).equals(copied(member.client())));
+            }
         }
         standby.kill();
         pack(standby.dataDir(), recording.standby());
@@ -113,11 +148,29 @@ final class Recorder {
         pack(encrypted, recording.continuous(true));
     }
 
-    private void save(Member member) throws IOException {
+    private static List<?> copied(Client administrator) {
+        return new Tenants(administrator)
+                .list().stream()
+                        .map(one -> List.of(one.getSettings(), one.getRevision(), one.getLeases()))
+                        .toList();
+    }
+
+    private void saveSnapshot(Member member, boolean encrypted) throws IOException {
         Path directory = launcher.newDirectory();
-        Tool.RELEASE.run(
-                arguments(member, "snapshot", "save", directory.resolve("backup.db").toString()));
-        pack(directory, recording.backup());
+        List<String> command =
+                arguments(member, "snapshot", "save", directory.resolve("backup.db").toString());
+        if (encrypted) {
+            command.add(Recording.keyFlag(launcher.newDirectory()));
+        }
+        Tool.RELEASE.run(command);
+        pack(directory, recording.backup(encrypted));
+    }
+
+    private void save(Member member) throws IOException {
+        saveSnapshot(member, false);
+        if (recording.hasTenants()) {
+            saveSnapshot(member, true);
+        }
         if (recording.hasExport()) {
             Tool.RELEASE.runInto(recording.export(), arguments(member, "export"));
         }

@@ -18,6 +18,7 @@ record Recording(String commit) {
 
     private static final String FIRST_RELEASE = "4e3e9a34";
     private static final List<String> BEFORE_LEVELS = List.of(FIRST_RELEASE, "639ab56f");
+    private static final String LAST_WITHOUT_TENANTS = "b861d4bf";
     private static final int COMMIT_DIGITS = 8;
 
     /** One for each release, whether or not its files exist. */
@@ -44,6 +45,11 @@ record Recording(String commit) {
         return !BEFORE_LEVELS.contains(commit);
     }
 
+    /** Whether the release has tenants, indexes, pools and encrypted snapshots. */
+    boolean hasTenants() {
+        return hasLevelSix() && !commit.equals(LAST_WITHOUT_TENANTS);
+    }
+
     Path directory() {
         return root().resolve(commit);
     }
@@ -57,8 +63,22 @@ record Recording(String commit) {
         return directory().resolve(engine + ".txt");
     }
 
-    Path backup() {
-        return directory().resolve("backup.zip");
+    Path backup(boolean encrypted) {
+        return directory().resolve(encrypted ? "backup-encrypted.zip" : "backup.zip");
+    }
+
+    /** A client certificate of a tenant's CA, with its key. */
+    Path tenantClient() {
+        return directory().resolve("tenant-client.zip");
+    }
+
+    Path pool() {
+        return directory().resolve("pool.yaml");
+    }
+
+    /** What the release has read from that file, see {@link PoolSample#read}. */
+    Path poolContents() {
+        return directory().resolve("pool.txt");
     }
 
     Path export() {
@@ -75,7 +95,7 @@ record Recording(String commit) {
         return directory().resolve(encrypted ? "continuous-encrypted.zip" : "continuous.zip");
     }
 
-    /** Writes the key of the encrypted location into a directory, and returns its flag. */
+    /** Writes the key of the encrypted files into a directory, and returns its flag. */
     static String keyFlag(Path directory) throws IOException {
         return "--key-file=" + Files.writeString(directory.resolve("key"), "ab".repeat(32));
     }

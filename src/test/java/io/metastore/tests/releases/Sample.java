@@ -8,15 +8,21 @@ import static io.metastore.tests.client.Requests.grant;
 import static io.metastore.tests.client.Requests.op;
 import static io.metastore.tests.client.Requests.put;
 import static io.metastore.tests.client.Requests.revoke;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.admin.AddIndexRequest;
+import io.metastore.api.admin.Index;
+import io.metastore.api.admin.SearchRequest;
 import io.metastore.api.authpb.Permission;
 import io.metastore.api.etcdserverpb.AuthRoleDeleteRequest;
 import io.metastore.api.etcdserverpb.AuthUserDeleteRequest;
 import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
+import java.time.Duration;
 import java.util.List;
 
 /** Writes some of everything that a member stores. */
@@ -26,6 +32,8 @@ final class Sample {
 
     /** More than a century, so that the leases outlast their recording. */
     private static final long TTL_SECONDS = 4_000_000_000L;
+
+    private static final String INDEXED = "indexed/";
 
     private final Client root;
     private final String prefix;
@@ -48,6 +56,39 @@ final class Sample {
         if (recording.hasUsers()) {
             sample.users(USERS.get(round));
         }
+        if (recording.hasTenants()) {
+            sample.index(round);
+        }
+    }
+
+    /** Less, with the same lease IDs and users as in "default". */
+    static void writeInTenant(Client administrator, String tenant, int round) {
+        Sample sample = new Sample(administrator.inTenant(tenant), tenant + round + "/");
+        sample.compactedHistory(round);
+        sample.leases(10L * (round + 1));
+        sample.users(USERS.get(round));
+        sample.index(round);
+    }
+
+    private void index(int round) {
+        root.kv().put(put(INDEXED + prefix, "{\"round%d\": \"yes\"}".formatted(round)));
+        var index =
+                Index.newBuilder()
+                        .setName("by-round" + round)
+                        .setPrefix(bytes(INDEXED))
+                        .setField("round" + round);
+        root.admin().addIndex(AddIndexRequest.newBuilder().setIndex(index).build());
+    }
+
+    /** A member builds its indexes anew after each start. */
+    static void assertThatTheIndexIsUsed(Client root) {
+        var search =
+                SearchRequest.newBuilder().setPrefix(bytes(INDEXED)).setWhere("round1=yes").build();
+        Await.until(
+                "a search uses the index",
+                Duration.ofSeconds(30),
+                () -> root.admin().search(search).getIndex().equals("by-round1"));
+        assertThat(root.admin().search(search).getHitsList()).hasSize(1);
     }
 
     /** The second round compacts only a part of the history in the snapshot. */

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status.Code;
 import io.metastore.api.etcdserverpb.HashKVRequest;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.tests.client.Await;
 import io.metastore.tests.client.Client;
+import io.metastore.tests.client.Tenants;
 import io.metastore.tests.cluster.Launcher;
 import io.metastore.tests.cluster.Member;
 import io.metastore.tests.cluster.Product;
@@ -16,7 +19,10 @@ import io.metastore.tests.junit.OnCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,6 +51,16 @@ final class StoredDataIT {
                                         .map(engine -> Arguments.of(recording, engine)));
     }
 
+    static Stream<Recording> withTenants() throws IOException {
+        return recordings().stream().filter(Recording::hasTenants);
+    }
+
+    static Stream<Arguments> backups() throws IOException {
+        return Stream.concat(
+                recordings().stream().map(one -> Arguments.of(one, false)),
+                withTenants().map(one -> Arguments.of(one, true)));
+    }
+
     static Stream<Recording> exports() throws IOException {
         return recordings().stream().filter(Recording::hasExport);
     }
@@ -65,27 +81,43 @@ final class StoredDataIT {
         List<String> recorded = recorded(recording, engine);
         Member member = launcher.prepare("--storage", engine).member(0);
         Zip.unpack(recording.dataDirectory(engine), member.dataDir());
+        var tenants = new TenantSample(launcher, recording);
 
-        Client root = start(member, recording);
+        Client root = start(member, recording, tenants.flags(member));
 
         assertThat(Contents.of(root, recording)).containsExactlyElementsOf(recorded);
         assertThatWorkContinues(member, root, recording);
+        tenants.assertThatClientsAreServed(member, root);
     }
 
     @ParameterizedTest
-    @MethodSource("recordings")
-    void a_backup_is_restored_whole(Recording recording) throws IOException {
+    @MethodSource("backups")
+    void a_backup_is_restored_whole(Recording recording, boolean encrypted) throws IOException {
         List<String> recorded = recorded(recording, Recording.SAVED_ENGINE);
         Path unpacked = launcher.newDirectory().resolve("backup");
-        Zip.unpack(recording.backup(), unpacked);
+        Zip.unpack(recording.backup(encrypted), unpacked);
         Member member = launcher.prepare().member(0);
+        var tenants = new TenantSample(launcher, recording);
 
-        member.restore(unpacked.resolve("backup.db"));
-        Client root = start(member, recording);
+        if (encrypted) {
+            member.restore(unpacked.resolve("backup.db"), Recording.keyFlag(unpacked));
+        } else {
+            member.restore(unpacked.resolve("backup.db"));
+        }
+        Client root = start(member, recording, tenants.flags(member));
 
         assertThat(Contents.withoutCluster(Contents.of(root, recording)))
                 .containsExactlyElementsOf(Contents.withoutCluster(recorded));
         assertThatWorkContinues(member, root, recording);
+        tenants.assertThatClientsAreServed(member, root);
+    }
+
+    @ParameterizedTest
+    @MethodSource("withTenants")
+    void the_file_of_a_pool_means_the_same(Recording recording) throws IOException {
+        assertThat(PoolSample.read(Tool.METASTORE, recording, launcher.newDirectory()))
+                .isNotEmpty()
+                .containsExactlyElementsOf(Files.readAllLines(recording.poolContents()));
     }
 
     @ParameterizedTest
@@ -135,6 +167,17 @@ final class StoredDataIT {
                 .containsSequence(
                         recorded.stream().filter(line -> line.startsWith("event ")).toList());
         assertThatWorkContinues(member, root, recording);
+        for (String name : recording.hasTenants() ? TenantSample.NAMES : List.<String>of()) {
+            new Tenants(root).addOpen(name);
+            List<String> restore =
+                    command(member, "tenant", "restore", name, location.toString(), "--yes");
+            if (encrypted) {
+                restore.add(Recording.keyFlag(scratch));
+            }
+            Tool.METASTORE.run(restore);
+            assertThat(Contents.present(root.inTenant(name)))
+                    .containsExactlyElementsOf(Contents.present(Contents.ofTenant(recorded, name)));
+        }
     }
 
     @ParameterizedTest
@@ -148,14 +191,33 @@ final class StoredDataIT {
         Zip.unpack(recording.dataDirectory(Recording.SAVED_ENGINE), member.dataDir());
         Client root = start(member, recording);
         long revision = root.kv().put(put("next", "v")).getHeader().getRevision();
+        List<String> list = List.of("backup", "list", location.toString(), key);
         try (var copies = new Copies(launcher, member, Tool.METASTORE)) {
             copies.backUp(location.toString(), key, "--keep=36500d");
             copies.awaitNow();
+            if (recording.hasTenants()) {
+                assertThatTheBackupOfATenantContinues(root, list);
+            }
         }
-        assertThat(Tool.METASTORE.run(List.of("backup", "list", location.toString(), key)))
+        assertThat(Tool.METASTORE.run(list))
                 .contains("to " + revision)
                 .doesNotContain("timeline 2", "gap: revision");
         Tool.METASTORE.run(List.of("backup", "verify", location.toString(), key));
+    }
+
+    private static void assertThatTheBackupOfATenantContinues(Client root, List<String> list) {
+        Client tenant = root.inTenant(TenantSample.ACME);
+        long revision = tenant.kv().put(put("next", "v")).getHeader().getRevision();
+        List<String> command = new ArrayList<>(list);
+        command.add("--tenant=" + TenantSample.ACME);
+        String listed =
+                Await.present(
+                        "the tenant's backup has revision " + revision,
+                        Duration.ofMinutes(1),
+                        () ->
+                                Optional.of(Tool.METASTORE.run(command))
+                                        .filter(text -> text.contains("to " + revision)));
+        assertThat(listed).doesNotContain("timeline 2", "gap: revision");
     }
 
     @ParameterizedTest
@@ -167,21 +229,47 @@ final class StoredDataIT {
 
         Client root = start(member, recording);
 
+        assertTakesOver(member, root, recorded);
+        assertThatWorkContinues(member, root, recording);
+        if (recording.hasTenants()) {
+            List<TenantInfo> tenants = new Tenants(root).list();
+            assertThat(tenants).extracting(TenantInfo::getName).isEqualTo(TenantSample.NAMES);
+            for (TenantInfo tenant : tenants) {
+                String name = tenant.getName();
+                List<String> own = Contents.ofTenant(recorded, name);
+                assertThat(own).containsSequence(Contents.settings(tenant));
+                assertTakesOver(member, root.inTenant(name), own, "--tenant=" + name);
+            }
+        }
+    }
+
+    private static void assertTakesOver(
+            Member member, Client root, List<String> recorded, String... flags) {
         assertRefused(Code.UNAVAILABLE, () -> root.kv().put(put("early", "v")));
         int hash = root.maintenance().hashKV(HashKVRequest.getDefaultInstance()).getHash();
         assertThat(recorded.get(0)).endsWith("hash=%08x".formatted(hash));
-        Tool.METASTORE.run(
-                List.of(
+        List<String> promote =
+                command(
+                        member,
                         "standby",
                         "promote",
                         "--accept-data-loss",
-                        "--allow-two-primaries",
+                        "--allow-two-primaries");
+        promote.addAll(List.of(flags));
+        Tool.METASTORE.run(promote);
+        assertThat(Contents.present(root)).containsExactlyElementsOf(Contents.present(recorded));
+    }
+
+    /** With the flags of the administrator. */
+    private static List<String> command(Member member, String... words) {
+        List<String> command = new ArrayList<>(List.of(words));
+        command.addAll(
+                List.of(
                         "--endpoints=" + member.clientUrl(),
                         Users.flag(Users.ROOT),
                         "--command-timeout=60s",
                         "--dial-timeout=60s"));
-        assertThat(Contents.present(root)).containsExactlyElementsOf(Contents.present(recorded));
-        assertThatWorkContinues(member, root, recording);
+        return command;
     }
 
     private static List<String> recorded(Recording recording, String engine) throws IOException {
@@ -191,8 +279,8 @@ final class StoredDataIT {
         return Files.readAllLines(recording.contents(engine));
     }
 
-    private static Client start(Member member, Recording recording) {
-        member.start();
+    private static Client start(Member member, Recording recording, String... flags) {
+        member.start(flags);
         assertThat(member.awaitReadyOrEnd()).as("the member is ready").isTrue();
         Client client = member.client();
         return recording.hasUsers() ? client.signedIn(Users.token(client, Users.ROOT)) : client;

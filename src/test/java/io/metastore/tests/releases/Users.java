@@ -79,7 +79,7 @@ public final class Users {
         assertRefused(Code.PERMISSION_DENIED, () -> user.kv().put(put("foreign", "v")));
     }
 
-    private static String password(String name) {
+    static String password(String name) {
         return "password-of-" + name;
     }
 }
