@@ -274,11 +274,11 @@ final class ArchitectureTest {
             noClasses()
                     .should()
                     .accessTargetWhere(
-                            JavaAccess.Predicates.target(
-                                    owner(
-                                                    assignableTo(HttpServerRequest.class)
-                                                            .or(assignableTo(HttpConnection.class)))
-                                            .and(
+                            JavaAccess.Predicates.targetOwner(
+                                            assignableTo(HttpServerRequest.class)
+                                                    .or(assignableTo(HttpConnection.class)))
+                                    .and(
+                                            JavaAccess.Predicates.target(
                                                     nameMatching(
                                                             "isSSL|scheme|absoluteURI|sslSession|peerCertificate.*"))))
                     .because("ClientTls asks the channel");
