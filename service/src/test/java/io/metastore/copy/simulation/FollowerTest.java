@@ -152,6 +152,21 @@ class FollowerTest {
     }
 
     @Test
+    void users_from_a_member_that_lags_are_not_imported_although_it_has_all_keys() {
+        IntStream.range(0, 3).forEach(user -> source.changeUsers());
+        start();
+        source.cluster.snapshotsFrom = 2;
+        source.cluster.members.get(2).lags = true;
+        source.changeUsers();
+        world.sleep(15 * SECOND);
+
+        assertThat(follower.lines).anyMatch(line -> line.contains("a member that lags"));
+        assertThat(follower.isReady()).isFalse();
+        source.cluster.snapshotsFrom = -1;
+        stage.assertFollowed(MINUTE);
+    }
+
+    @Test
     void a_snapshot_with_users_that_have_changed_again_does_not_make_it_ready() {
         start();
         source.cluster.bytesPerMilli = 3;

@@ -1,0 +1,91 @@
+package io.metastore.tenant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.metastore.api.TenantNames;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.tenant.TenantPlace;
+import io.metastore.command.TenantHistory;
+import io.metastore.command.TenantRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class PlaceRulesTest {
+    private static final StandbyState PRIMARY = mode(Mode.PRIMARY).build();
+    private static final StandbyState STANDBY = mode(Mode.STANDBY).build();
+    private static final StandbyState PROMOTED = promoted(Mode.PRIMARY);
+
+    private final Map<Integer, TenantRecord> others = new HashMap<>();
+
+    private static StandbyState.Builder mode(Mode mode) {
+        return StandbyState.newBuilder().setMode(mode);
+    }
+
+    private static StandbyState promoted(Mode mode) {
+        StandbyState.Builder state = mode(mode);
+        return state.setPromotion(state.getPromotion()).build();
+    }
+
+    private static TenantRecord acme(TenantPlace place, int generation) {
+        return TenantRecord.newBuilder()
+                .setName("acme")
+                .setPlace(place)
+                .setGeneration(generation)
+                .build();
+    }
+
+    private TenantRecord placed(TenantRecord before, TenantRecord wanted, StandbyState mode) {
+        Map<Integer, TenantRecord> all = new HashMap<>(others);
+        all.put(1, before);
+        return PlaceRules.placed(
+                new Register(all, TenantHistory.getDefaultInstance()), before, wanted, mode);
+    }
+
+    @Test
+    void a_target_is_spare_only_until_it_is_promoted() {
+        TenantRecord target = acme(TenantPlace.ARRIVING, 1);
+
+        assertThatCode(() -> PlaceRules.requireSpare(target, STANDBY)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> PlaceRules.requireSpare(target, PROMOTED))
+                .hasMessageContaining("is the primary of acme");
+    }
+
+    @Test
+    void a_target_is_here_only_after_its_promotion() {
+        TenantRecord target = acme(TenantPlace.ARRIVING, 1);
+        TenantRecord here = acme(TenantPlace.HERE, 1);
+
+        assertThat(placed(target, here, PROMOTED)).isEqualTo(here);
+        for (StandbyState mode : List.of(STANDBY, PRIMARY, promoted(Mode.STANDBY))) {
+            assertThatThrownBy(() -> placed(target, here, mode), "%s", mode)
+                    .hasMessageContaining("cannot become HERE");
+        }
+    }
+
+    @Test
+    void the_generation_never_falls() {
+        TenantRecord before = acme(TenantPlace.LEAVING, 2);
+
+        assertThat(placed(before, acme(TenantPlace.HERE, 2), PRIMARY).getGeneration()).isEqualTo(2);
+        assertThat(placed(before, acme(TenantPlace.HERE, 3), PRIMARY).getGeneration()).isEqualTo(3);
+        assertThatThrownBy(() -> placed(before, acme(TenantPlace.HERE, 1), PRIMARY))
+                .hasMessageContaining("cannot become HERE");
+    }
+
+    @Test
+    void a_tenant_does_not_leave_during_its_restore() {
+        TenantRecord here = acme(TenantPlace.HERE, 1);
+        TenantRecord leaving = acme(TenantPlace.LEAVING, 1);
+        assertThat(placed(here, leaving, PRIMARY)).isEqualTo(leaving);
+
+        others.put(2, here.toBuilder().setName("acme" + TenantNames.RESTORE).build());
+
+        assertThatThrownBy(() -> placed(here, leaving, PRIMARY))
+                .hasMessageContaining("cannot become LEAVING");
+    }
+}
