@@ -3,14 +3,11 @@ package io.metastore;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.Random;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.TestInfo;
 
-/**
- * Damages valid input at random, as hostile clients and broken disks do. More rounds: {@code
- * -Dfuzz.rounds=100000}. A failure names its seed.
- */
+/** Damages valid input at random, as hostile clients and broken disks do. */
 public final class Damage {
-    private static final int ROUNDS = Integer.getInteger("fuzz.rounds", 300);
+    private static final int ROUNDS = 300;
     private static final int CHANGES_MAX = 4;
     private static final int PIECE_BYTES_MAX = 64;
 
@@ -19,8 +16,8 @@ public final class Damage {
 
     private Damage() {}
 
-    public static LongStream seeds() {
-        return LongStream.range(0, ROUNDS);
+    public static Seeds seeds(TestInfo test) {
+        return Seeds.of(test, ROUNDS);
     }
 
     public static byte[] to(byte[] valid, Random random) {

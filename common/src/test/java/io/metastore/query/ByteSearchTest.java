@@ -3,8 +3,9 @@ package io.metastore.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.metastore.SeedSource;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 
 final class ByteSearchTest {
     /** Two letters only, so that many positions match in part. */
@@ -16,9 +17,10 @@ final class ByteSearchTest {
         return text.toString();
     }
 
-    @Test
-    void bytes_are_found_where_a_string_finds_them() {
-        Random random = new Random(1);
+    @ParameterizedTest
+    @SeedSource(1)
+    void bytes_are_found_where_a_string_finds_them(long seed) {
+        Random random = new Random(seed + 1);
         for (int i = 0; i < 20_000; i++) {
             String searched = text(random, random.nextInt(30));
             String wanted = text(random, 1 + random.nextInt(6));

@@ -3,6 +3,7 @@ package io.metastore.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.metastore.SeedSource;
 import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.query.Query.Gap;
 import io.metastore.query.Query.Verdict;
@@ -56,10 +57,11 @@ final class CborTest {
         assertThat(Query.parse("", "a", "").apply(deep).gap()).isEqualTo(Gap.TOO_LARGE);
     }
 
-    @Test
-    void a_damaged_object_fails_no_search() {
+    @ParameterizedTest
+    @SeedSource(1)
+    void a_damaged_object_fails_no_search(long seed) {
         Query query = Query.parse("", "!z", "spec");
-        var random = new Random(7);
+        var random = new Random(seed + 7);
         int unreadable = 0;
 
         for (int round = 0; round < 5000; round++) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
+import io.metastore.SeedSource;
 import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.query.Query.Gap;
 import io.metastore.query.Query.Verdict;
@@ -210,11 +211,12 @@ final class QueryTest {
         }
     }
 
-    @Test
-    void a_damaged_object_fails_no_search() throws IOException {
+    @ParameterizedTest
+    @SeedSource(1)
+    void a_damaged_object_fails_no_search(long seed) throws IOException {
         byte[] pod = resource("pod.value").toByteArray();
         Query query = Query.parse("a=1", "spec.containers.image", "spec.volumes,status.phase");
-        var random = new Random(7);
+        var random = new Random(seed + 7);
         int unreadable = 0;
 
         for (int round = 0; round < 2000; round++) {

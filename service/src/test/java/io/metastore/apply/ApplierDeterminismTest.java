@@ -2,7 +2,7 @@ package io.metastore.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
@@ -21,11 +21,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.LongStream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ApplierDeterminismTest {
@@ -34,7 +32,7 @@ final class ApplierDeterminismTest {
     private static final long ENGINE_BYTES = 64 * 1024 * 1024;
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(SEEDS)
     void members_that_apply_the_same_log_have_the_same_rows_and_answers(long seed) {
         ApplyFixture one = new ApplyFixture();
         ApplyFixture two = new ApplyFixture();
@@ -66,7 +64,7 @@ final class ApplierDeterminismTest {
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(SEEDS)
     void a_member_that_restarts_from_snapshots_ends_where_the_others_do(long seed) {
         Random random = new Random(seed);
         ApplyFixture steady = new ApplyFixture();
@@ -93,7 +91,7 @@ final class ApplierDeterminismTest {
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(SEEDS)
     void entries_that_are_all_proposed_again_change_nothing(long seed) {
         ApplyFixture fixture = new ApplyFixture();
         List<Entry> log = new RandomEntries(seed).entries(ENTRIES);
@@ -141,10 +139,6 @@ final class ApplierDeterminismTest {
             copy.restore(new Rows(snapshot));
         }
         return copy;
-    }
-
-    private static LongStream seeds() {
-        return Seeds.of(SEEDS);
     }
 
     private record Rows(Snapshot snapshot) implements SnapshotSource {

@@ -2,6 +2,7 @@ package io.metastore.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.SeedSource;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
@@ -13,7 +14,6 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class ProposerTableTest {
     private static final int IN_FLIGHT_MAX = ProposerTable.WINDOW / 2;
@@ -61,7 +61,7 @@ final class ProposerTableTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @SeedSource(9)
     void a_log_with_retries_in_any_order_admits_each_entry_once(long seed) {
         Random random = new Random(seed);
         List<Long> inFlight = new ArrayList<>();

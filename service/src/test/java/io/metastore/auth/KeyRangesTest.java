@@ -3,7 +3,7 @@ package io.metastore.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.api.authpb.Permission;
 import io.metastore.mvcc.row.KeyRange;
 import java.util.AbstractList;
@@ -13,20 +13,14 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("any-java")
 class KeyRangesTest {
     /** All keys of up to three letters, which is more than any bound below can tell apart. */
     private static final List<ByteString> KEYS = keys("", 3);
-
-    static LongStream seeds() {
-        return Seeds.of(40);
-    }
 
     @Test
     void ranges_that_touch_cover_a_range_together() {
@@ -83,7 +77,7 @@ class KeyRangesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(40)
     void covers_what_its_permissions_contain(long seed) {
         Random random = new Random(seed);
         List<Permission> permissions = new ArrayList<>();
@@ -109,7 +103,7 @@ class KeyRangesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(40)
     void covers_a_set_of_keys_with_one_look_at_each_range(long seed) {
         Random random = new Random(seed);
         List<Permission> permissions = new ArrayList<>();

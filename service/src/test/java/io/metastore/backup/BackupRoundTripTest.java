@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.metastore.Seeds;
 import io.metastore.alarm.AlarmStore;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
@@ -30,42 +31,48 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 final class BackupRoundTripTest {
     @TempDir private Path directory;
 
     @Test
-    void loaded_state_has_the_rows_of_the_one_backed_up() {
+    @Tag("seeded")
+    void loaded_state_has_the_rows_of_the_one_backed_up(TestInfo test) {
         Set<Boolean> unfinishedCompactions = new HashSet<>();
-        for (long seed = 0; seed < 30; seed++) {
-            Engine engine = States.random(seed);
-            Path file = directory.resolve("seed-" + seed);
+        Seeds seeds = Seeds.of(test, 30);
+        seeds.forEach(
+                seed -> {
+                    Engine engine = States.random(seed);
+                    Path file = directory.resolve("seed-" + seed);
 
-            States.back(engine, file);
-            Engine loaded = States.load(file);
+                    States.back(engine, file);
+                    Engine loaded = States.load(file);
 
-            for (Keyspace keyspace :
-                    new Keyspace[] {Keyspace.HISTORY, Keyspace.LATEST, Keyspace.INDEX}) {
-                assertThat(States.rows(loaded, keyspace))
-                        .as("seed %d %s", seed, keyspace)
-                        .isEqualTo(States.rows(engine, keyspace))
-                        .isNotEmpty();
-            }
-            CompactionState compaction = CompactionState.of(engine);
-            assertThat(CompactionState.of(loaded)).isEqualTo(compaction);
-            assertThat(new MvccStore(loaded).revision())
-                    .isEqualTo(new MvccStore(engine).revision());
-            assertThat(LeaseStore.attachedKeys(loaded, States.LEASE))
-                    .as("seed %d", seed)
-                    .containsExactlyElementsOf(LeaseStore.attachedKeys(engine, States.LEASE));
-            assertThat(status(file).totalKeys())
-                    .as("seed %d", seed)
-                    .isEqualTo(States.rows(engine, Keyspace.LATEST).size());
-            unfinishedCompactions.add(compaction.scheduled() != compaction.finished());
+                    for (Keyspace keyspace :
+                            new Keyspace[] {Keyspace.HISTORY, Keyspace.LATEST, Keyspace.INDEX}) {
+                        assertThat(States.rows(loaded, keyspace))
+                                .as("%s", keyspace)
+                                .isEqualTo(States.rows(engine, keyspace))
+                                .isNotEmpty();
+                    }
+                    CompactionState compaction = CompactionState.of(engine);
+                    assertThat(CompactionState.of(loaded)).isEqualTo(compaction);
+                    assertThat(new MvccStore(loaded).revision())
+                            .isEqualTo(new MvccStore(engine).revision());
+                    assertThat(LeaseStore.attachedKeys(loaded, States.LEASE))
+                            .containsExactlyElementsOf(
+                                    LeaseStore.attachedKeys(engine, States.LEASE));
+                    assertThat(status(file).totalKeys())
+                            .isEqualTo(States.rows(engine, Keyspace.LATEST).size());
+                    unfinishedCompactions.add(compaction.scheduled() != compaction.finished());
+                });
+        if (seeds.areEnough()) {
+            assertThat(unfinishedCompactions).containsExactlyInAnyOrder(true, false);
         }
-        assertThat(unfinishedCompactions).containsExactlyInAnyOrder(true, false);
     }
 
     @Test

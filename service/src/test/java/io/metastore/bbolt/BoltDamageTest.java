@@ -3,7 +3,7 @@ package io.metastore.bbolt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 
 @Tag("any-java")
 final class BoltDamageTest {
@@ -107,12 +108,13 @@ final class BoltDamageTest {
         assertRefused("page " + branch);
     }
 
-    @Test
-    void damaged_bytes_end_in_an_error_or_leave_rows_in_order() throws IOException {
-        Random random = new Random(5);
+    @ParameterizedTest
+    @SeedSource(1)
+    void damaged_bytes_end_in_an_error_or_leave_rows_in_order(long seed) throws IOException {
+        Random random = new Random(seed + 5);
         List<Integer> pages = pagesWithHeader();
         int refused = 0;
-        int rounds = Seeds.areMany() ? 500 : 150;
+        int rounds = 150;
         for (int round = 0; round < rounds; round++) {
             byte[] damaged = bytes.clone();
             int page = pages.get(random.nextInt(pages.size()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.metastore.SeedSource;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,18 +21,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class BoltWriterTest {
     @TempDir private Path directory;
 
-    @Test
-    void reader_finds_what_was_written() throws IOException {
-        for (long seed = 0; seed < 40; seed++) {
-            RandomFile written = RandomFile.of(seed, 2000);
-            Path file = directory.resolve("seed-" + seed);
+    @ParameterizedTest
+    @SeedSource(40)
+    void reader_finds_what_was_written(long seed) throws IOException {
+        RandomFile written = RandomFile.of(seed, 2000);
+        Path file = directory.resolve("file");
 
-            long announced = written.write(file);
+        long announced = written.write(file);
 
-            assertThat(Files.size(file)).as("seed %d", seed).isEqualTo(announced);
-            assertThat(RandomFile.read(file)).as("seed %d", seed).isEqualTo(written);
-            Files.delete(file);
-        }
+        assertThat(Files.size(file)).isEqualTo(announced);
+        assertThat(RandomFile.read(file)).isEqualTo(written);
     }
 
     @ParameterizedTest

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** What every {@link Engine} promises. An engine's test extends this and says how to open one. */
 public abstract class EngineContract {
@@ -454,13 +452,9 @@ public abstract class EngineContract {
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(200)
     void random_operations_agree_with_a_model(long seed) {
         new EngineModel(engine, seed).run();
-    }
-
-    static LongStream seeds() {
-        return Seeds.of(200);
     }
 
     private void put(String key, String value) {

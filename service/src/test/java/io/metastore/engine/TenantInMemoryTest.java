@@ -1,18 +1,14 @@
 package io.metastore.engine;
 
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.engine.memory.MemoryEngine;
 import java.nio.file.Path;
-import java.util.stream.LongStream;
 
 /** A tenant's part of the memory engine keeps what every engine promises. */
+@SeedSource.Count(20)
 class TenantInMemoryTest extends EngineContract {
     @Override
     protected Engine open(Path directory) {
         return TenantAsEngine.in(new MemoryEngine());
-    }
-
-    static LongStream seeds() {
-        return Seeds.of(20);
     }
 }

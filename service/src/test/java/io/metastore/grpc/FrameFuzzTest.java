@@ -22,7 +22,9 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /** Whatever arrives, the next client is served, and no call is left behind. */
 final class FrameFuzzTest {
@@ -53,12 +55,11 @@ final class FrameFuzzTest {
     }
 
     @Test
-    void any_frames_harm_their_sender_only() throws IOException, InterruptedException {
+    @Tag("seeded")
+    void any_frames_harm_their_sender_only(TestInfo test) throws IOException, InterruptedException {
         send(CALL);
         assertThat(started).as("the undamaged call").hasValue(1);
-        for (long seed : Damage.seeds().toArray()) {
-            send(Damage.to(CALL, new Random(seed)));
-        }
+        Damage.seeds(test).forEach(seed -> send(Damage.to(CALL, new Random(seed))));
         var client = server.client(false);
         var call = GrpcFixture.call(client, RANGE);
         call.end(GrpcFixture.message(0, new byte[0]));

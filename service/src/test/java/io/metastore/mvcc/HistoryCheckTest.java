@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.metastore.SeedSource;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Snapshot;
@@ -19,7 +20,6 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class HistoryCheckTest {
     private final StoreFixture fixture = new StoreFixture();
@@ -92,7 +92,7 @@ class HistoryCheckTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    @SeedSource(9)
     void random_histories_have_no_problems(long seed) {
         var random = new Random(seed);
         for (int i = 0; i < 300; i++) {

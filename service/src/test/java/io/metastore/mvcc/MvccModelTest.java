@@ -3,7 +3,7 @@ package io.metastore.mvcc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeRequest.SortOrder;
@@ -22,10 +22,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random work on the store and on {@link HistoryModel}; every answer must be the same. */
 @Tag("any-java")
@@ -33,12 +31,8 @@ final class MvccModelTest {
     private static final int SEEDS = 200;
     private static final int STEPS = 120;
 
-    static LongStream seeds() {
-        return Seeds.of(SEEDS);
-    }
-
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(SEEDS)
     void store_answers_like_the_model(long seed) {
         new Run(seed).run();
     }

@@ -3,6 +3,7 @@ package io.metastore.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.StringValue;
+import io.metastore.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
@@ -11,7 +12,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -98,30 +101,33 @@ final class HostileFramesTest {
      * it, only the connection suffers, and no changed message reaches a handler.
      */
     @Test
-    void damaged_conversations_end_their_connection_alone() {
-        for (int seed = 0; seed < 3_000; seed++) {
-            Random random = new Random(seed);
-            EmbeddedChannel channel = connection();
-            int before = handled.get();
-            ByteBuf talk = Unpooled.wrappedBuffer(handshake(), echo(), echo());
-            byte[] bytes = new byte[talk.readableBytes()];
-            talk.readBytes(bytes).release();
-            bytes[random.nextInt(bytes.length)] ^= (byte) (1 + random.nextInt(255));
-            int cut = random.nextInt(bytes.length);
-            for (ByteBuf part :
-                    new ByteBuf[] {
-                        Unpooled.wrappedBuffer(bytes, 0, cut),
-                        Unpooled.wrappedBuffer(bytes, cut, bytes.length - cut)
-                    }) {
-                if (channel.isOpen()) {
-                    channel.writeInbound(part);
-                } else {
-                    part.release();
-                }
-            }
-            assertThat(handled.get() - before).as("seed %d", seed).isLessThan(2);
-            end(channel);
-        }
+    @Tag("seeded")
+    void damaged_conversations_end_their_connection_alone(TestInfo test) {
+        Seeds.of(test, 3_000)
+                .forEach(
+                        seed -> {
+                            Random random = new Random(seed);
+                            EmbeddedChannel channel = connection();
+                            int before = handled.get();
+                            ByteBuf talk = Unpooled.wrappedBuffer(handshake(), echo(), echo());
+                            byte[] bytes = new byte[talk.readableBytes()];
+                            talk.readBytes(bytes).release();
+                            bytes[random.nextInt(bytes.length)] ^= (byte) (1 + random.nextInt(255));
+                            int cut = random.nextInt(bytes.length);
+                            for (ByteBuf part :
+                                    new ByteBuf[] {
+                                        Unpooled.wrappedBuffer(bytes, 0, cut),
+                                        Unpooled.wrappedBuffer(bytes, cut, bytes.length - cut)
+                                    }) {
+                                if (channel.isOpen()) {
+                                    channel.writeInbound(part);
+                                } else {
+                                    part.release();
+                                }
+                            }
+                            assertThat(handled.get() - before).isLessThan(2);
+                            end(channel);
+                        });
         EmbeddedChannel untouched = connection();
         int before = handled.get();
         untouched.writeInbound(Unpooled.wrappedBuffer(handshake(), echo(), echo()));
@@ -131,23 +137,31 @@ final class HostileFramesTest {
 
     /** Frames with a valid checksum around bytes that are no message. */
     @Test
-    void random_payloads_do_no_harm() {
-        for (int seed = 0; seed < 3_000; seed++) {
-            Random random = new Random(seed);
-            EmbeddedChannel channel = connection();
-            channel.writeInbound(handshake());
-            byte[] payload = new byte[random.nextInt(40)];
-            random.nextBytes(payload);
-            ByteBuf frame = Unpooled.buffer();
-            int covered = Frame.TYPE_AND_ID_BYTES + payload.length;
-            frame.writeInt(Frame.CHECKSUM_BYTES + covered).writeInt(0);
-            frame.writeByte(random.nextInt(256)).writeInt(random.nextInt()).writeBytes(payload);
-            frame.setInt(
-                    Frame.LENGTH_BYTES,
-                    Frame.checksum(frame, Frame.LENGTH_BYTES + Frame.CHECKSUM_BYTES, covered));
-            channel.writeInbound(frame);
-            channel.checkException();
-            end(channel);
-        }
+    @Tag("seeded")
+    void random_payloads_do_no_harm(TestInfo test) {
+        Seeds.of(test, 3_000)
+                .forEach(
+                        seed -> {
+                            Random random = new Random(seed);
+                            EmbeddedChannel channel = connection();
+                            channel.writeInbound(handshake());
+                            byte[] payload = new byte[random.nextInt(40)];
+                            random.nextBytes(payload);
+                            ByteBuf frame = Unpooled.buffer();
+                            int covered = Frame.TYPE_AND_ID_BYTES + payload.length;
+                            frame.writeInt(Frame.CHECKSUM_BYTES + covered).writeInt(0);
+                            frame.writeByte(random.nextInt(256))
+                                    .writeInt(random.nextInt())
+                                    .writeBytes(payload);
+                            frame.setInt(
+                                    Frame.LENGTH_BYTES,
+                                    Frame.checksum(
+                                            frame,
+                                            Frame.LENGTH_BYTES + Frame.CHECKSUM_BYTES,
+                                            covered));
+                            channel.writeInbound(frame);
+                            channel.checkException();
+                            end(channel);
+                        });
     }
 }

@@ -7,33 +7,36 @@ import io.metastore.simulation.Repair.Crash;
 import io.metastore.simulation.Repair.Damage;
 import io.metastore.simulation.Repair.Scene;
 import io.metastore.simulation.Repair.Step;
-import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /**
- * Members crash at every step of a repair, while clients check every response. Without {@code
- * -Pfull}, each step is combined with each crash and with some kinds of damage.
+ * Members crash at every step of a repair, while clients check every response. Each seed stands for
+ * a step and a crash. A fixed seed has one kind of damage, and a new one has all.
  */
 class RepairTest {
-    @Test
-    void a_repair_survives_a_crash_at_every_step() {
-        List<Scene> scenes = new ArrayList<>();
-        for (Step step : Step.values()) {
-            for (Crash crash : Crash.values()) {
-                Damage[] all = Damage.values();
-                List<Damage> damages =
-                        Seeds.areMany() ? List.of(all) : List.of(all[scenes.size() % all.length]);
-                damages.forEach(damage -> scenes.add(new Scene(damage, step, crash)));
-            }
-        }
+    private static final int CRASHES = Crash.values().length;
+    private static final int SEEDS = Step.values().length * CRASHES;
 
-        assertThat(
-                        scenes.parallelStream()
-                                .map(scene -> Simulation.run(scenes.indexOf(scene), scene)))
-                .allSatisfy(
-                        life ->
-                                assertThat(life.counts())
-                                        .containsKeys("REMOVE_VOTER", "ADD_VOTER"));
+    @Test
+    @Tag("seeded")
+    void a_repair_survives_a_crash_at_every_step(TestInfo test) {
+        Seeds.of(test, SEEDS).few(2).neverMore().forEachInParallel(RepairTest::repair);
+    }
+
+    private static void repair(long seed) {
+        int index = (int) (seed % SEEDS);
+        Step step = Step.values()[index / CRASHES];
+        Crash crash = Crash.values()[index % CRASHES];
+        Damage[] all = Damage.values();
+        List<Damage> damages = seed < SEEDS ? List.of(all[index % all.length]) : List.of(all);
+        for (Damage damage : damages) {
+            Scene scene = new Scene(damage, step, crash);
+            assertThat(Simulation.run(seed, scene).counts())
+                    .as("%s", scene)
+                    .containsKeys("REMOVE_VOTER", "ADD_VOTER");
+        }
     }
 }

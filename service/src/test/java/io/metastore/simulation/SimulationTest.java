@@ -8,21 +8,16 @@ import io.metastore.simulation.raft.Bugs;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
-/**
- * Many lives of a cluster, each from a seed. {@code -Dsimulation.seeds=N} asks for more of them,
- * {@code -Dsimulation.seed=S} for one, and a failure names its seed and tells the last steps.
- */
+/** Many lives of a cluster, each from a seed. A failure tells the last steps. */
 @Tag("any-java")
 class SimulationTest {
-    private static final int SEEDS = Integer.getInteger("simulation.seeds", 100);
-    private static final long SEED = Long.getLong("simulation.seed", -1);
-
     /**
-     * A cluster that gets less done has hardly lived. Faults may do that to one life in a hundred.
+     * A cluster that gets less done has hardly lived. Faults may do that to one life in a hundred,
+     * and by chance to a few more of a hundred new ones.
      */
     private static final int ENTRIES_MIN = 75;
 
@@ -46,26 +41,27 @@ class SimulationTest {
                     "SNAPSHOT_FAILS");
 
     @Test
-    void a_cluster_keeps_its_promises_under_faults() {
-        LongStream seeds = SEED >= 0 ? LongStream.of(SEED) : Seeds.of(SEEDS);
-        List<Result> results =
-                seeds.parallel().mapToObj(seed -> Simulation.run(seed, Bugs.none())).toList();
+    @Tag("seeded")
+    void a_cluster_keeps_its_promises_under_faults(TestInfo test) {
+        Seeds seeds = Seeds.of(test, 100).few(3);
+        List<Result> results = seeds.map(seed -> Simulation.run(seed, Bugs.none()));
 
-        if (results.size() >= 100) {
+        if (seeds.areEnough()) {
             assertThat(totals(results)).containsKeys(EXERCISED.toArray(String[]::new));
         }
         assertThat(results)
                 .filteredOn(life -> life.answers() < ANSWERS_MIN || life.entries() < ENTRIES_MIN)
-                .hasSizeLessThanOrEqualTo(results.size() / 100);
+                .hasSizeLessThanOrEqualTo(results.size() / (seeds.areEnough() ? 100 : 10));
     }
 
     @Test
-    void a_standby_is_always_a_prefix_of_its_primary() {
-        LongStream seeds = SEED >= 0 ? LongStream.of(SEED) : Seeds.of(Math.max(1, SEEDS / 5));
+    @Tag("seeded")
+    void a_standby_is_always_a_prefix_of_its_primary(TestInfo test) {
+        Seeds seeds = Seeds.of(test, 20).few(1);
 
-        List<Result> results = seeds.parallel().mapToObj(Simulation::runWithStandby).toList();
+        List<Result> results = seeds.map(Simulation::runWithStandby);
 
-        if (results.size() >= 20) {
+        if (seeds.areEnough()) {
             assertThat(totals(results))
                     .containsKeys(
                             "prefixes",
@@ -78,12 +74,13 @@ class SimulationTest {
     }
 
     @Test
-    void each_tenant_has_a_history_of_its_own_while_others_come_and_go() {
-        LongStream seeds = SEED >= 0 ? LongStream.of(SEED) : Seeds.of(Math.max(1, SEEDS / 12));
+    @Tag("seeded")
+    void each_tenant_has_a_history_of_its_own_while_others_come_and_go(TestInfo test) {
+        Seeds seeds = Seeds.of(test, 8);
 
-        List<Result> results = seeds.parallel().mapToObj(Simulation::runWithTenants).toList();
+        List<Result> results = seeds.map(Simulation::runWithTenants);
 
-        if (results.size() >= 8) {
+        if (seeds.areEnough()) {
             assertThat(totals(results))
                     .containsKeys(
                             "ends",

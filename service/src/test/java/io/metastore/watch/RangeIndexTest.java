@@ -3,26 +3,20 @@ package io.metastore.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.mvcc.row.KeyRange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class RangeIndexTest {
     private static final ByteString OPEN = ByteString.copyFrom(new byte[] {0});
 
-    static LongStream seeds() {
-        return Seeds.of(50);
-    }
-
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(50)
     void finds_exactly_the_ranges_that_hold_the_key(long seed) {
         Random random = new Random(seed);
         RangeIndex<Integer> index = new RangeIndex<>();

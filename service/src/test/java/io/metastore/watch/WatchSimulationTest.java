@@ -3,7 +3,7 @@ package io.metastore.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.api.etcdserverpb.WatchCancelRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest.FilterType;
@@ -11,9 +11,7 @@ import io.metastore.mvcc.Change;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random traffic over a few streams with tiny limits, every task stepped in random order. The
@@ -28,12 +26,8 @@ class WatchSimulationTest {
     private final List<Client> clients = new ArrayList<>();
     private long nowNanos;
 
-    static LongStream seeds() {
-        return Seeds.of(200);
-    }
-
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(200)
     void every_watcher_sees_its_events_once_and_in_order(long seed) {
         Random random = new Random(seed);
         WatchHub hub = new WatchHub(WatchFixture.environment(history, catchUp), LIMITS, 1);

@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.Damage;
 import io.metastore.settings.SettingException;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ConfigFileFuzzTest {
@@ -32,17 +33,19 @@ final class ConfigFileFuzzTest {
     @TempDir private Path directory;
 
     @Test
-    void any_file_is_read_or_refused_with_a_message() throws IOException {
+    @Tag("seeded")
+    void any_file_is_read_or_refused_with_a_message(TestInfo test) {
         Path file = directory.resolve("file");
-        for (long seed : Damage.seeds().toArray()) {
-            Files.write(file, Damage.to(FILE, new Random(seed)));
-            try {
-                Resolving.settings(Map.of("METASTORE_CONFIG_FILE", file.toString()));
-            } catch (SettingException e) {
-                assertThat(e).hasMessageNotContaining("null");
-            } catch (RuntimeException | Error e) {
-                throw new AssertionError("seed " + seed, e);
-            }
-        }
+        Damage.seeds(test)
+                .forEach(
+                        seed -> {
+                            Files.write(file, Damage.to(FILE, new Random(seed)));
+                            try {
+                                Resolving.settings(
+                                        Map.of("METASTORE_CONFIG_FILE", file.toString()));
+                            } catch (SettingException e) {
+                                assertThat(e).hasMessageNotContaining("null");
+                            }
+                        });
     }
 }

@@ -3,7 +3,7 @@ package io.metastore.apply.retries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.command.IdentifiedAnswer;
 import io.metastore.command.IdentifiedAnswer.Outcome;
@@ -15,10 +15,8 @@ import io.metastore.engine.memory.MemoryEngine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 final class RetryTableTest {
     private static final int REQUESTS_MAX = 20;
@@ -29,13 +27,9 @@ final class RetryTableTest {
 
     private record Model(int id, int content, long clockMillis, long revision) {}
 
-    static LongStream seeds() {
-        return Seeds.of(30);
-    }
-
     /** The model is a list of all requests that were carried out, oldest first. */
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(30)
     void the_table_answers_like_a_list_of_all_requests(long seed) {
         Random random = new Random(seed);
         for (long revision = 1; revision < 500; revision++) {

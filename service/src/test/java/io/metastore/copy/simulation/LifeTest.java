@@ -9,22 +9,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The real agent and the real follower in virtual time. {@code -Dlives.minutes=N} sets the length
- * of a life, {@code -Dlives.seeds=N} their number, {@code -Dlives.seed=S} repeats one, and {@code
- * -Dlives.verbose=true} prints what happens.
+ * of a life, {@code -Dlives.seeds=N} their number, and {@code -Dlives.verbose=true} prints what
+ * happens.
  */
 @Tag("any-java")
 @Tag("lives")
 class LifeTest {
     private static final long MILLIS = Long.getLong("lives.minutes", 30) * Stage.MINUTE;
     private static final int SEEDS = Integer.getInteger("lives.seeds", 4);
-    private static final long SEED = Long.getLong("lives.seed", -1);
+
+    /** The length of the one fixed life in a build with few seeds. */
+    private static final long SHORT_MILLIS = Long.getLong("lives.minutes", 3) * Stage.MINUTE;
 
     /** What the lives together must have gone through; otherwise they prove little. */
     private static final List<String> EXERCISED =
@@ -51,11 +53,13 @@ class LifeTest {
     }
 
     @Test
-    void backups_and_standbys_keep_their_promises_under_faults() {
-        LongStream seeds = SEED >= 0 ? LongStream.of(SEED) : Seeds.of(SEEDS);
+    @Tag("seeded")
+    void backups_and_standbys_keep_their_promises_under_faults(TestInfo test) {
+        Seeds seeds = Seeds.of(test, SEEDS);
+        long fixedMillis = seeds.areEnough() || seeds.areNew() ? MILLIS : SHORT_MILLIS;
         List<Map<String, Long>> lives =
-                seeds.parallel().mapToObj(seed -> live(seed, MILLIS)).toList();
-        if (lives.size() * MILLIS >= 2 * Stage.HOUR) {
+                seeds.map(seed -> live(seed, seed < SEEDS ? fixedMillis : MILLIS));
+        if (seeds.areEnough() && lives.size() * MILLIS >= 2 * Stage.HOUR) {
             assertThat(lives.stream().flatMap(counts -> counts.keySet().stream()))
                     .containsAll(EXERCISED);
         }

@@ -2,7 +2,7 @@ package io.metastore.engine.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,10 +11,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The shape of the tree, which the contract of engines cannot see. */
 class TreeEditorTest {
@@ -45,23 +43,22 @@ class TreeEditorTest {
         assertThat(TreeShape.of(editor.root()).leaves()).isEqualTo(1000 / ENTRIES_MAX);
     }
 
-    @Test
-    void removing_everything_leaves_one_empty_leaf() {
-        for (long seed : Seeds.of(4).toArray()) {
-            TreeEditor editor = emptyTree(ENTRIES_MAX);
-            List<Integer> order = new ArrayList<>();
-            for (int i = 0; i < 500; i++) {
-                order.add(i);
-                editor.put(key(i), VALUE);
-            }
-            Collections.shuffle(order, new Random(seed));
-            for (int i : order) {
-                assertThat(editor.remove(key(i))).isSameAs(VALUE);
-                TreeShape.of(editor.root());
-            }
-
-            assertThat(TreeShape.of(editor.root()).nodes()).isOne();
+    @ParameterizedTest
+    @SeedSource(4)
+    void removing_everything_leaves_one_empty_leaf(long seed) {
+        TreeEditor editor = emptyTree(ENTRIES_MAX);
+        List<Integer> order = new ArrayList<>();
+        for (int i = 0; i < 500; i++) {
+            order.add(i);
+            editor.put(key(i), VALUE);
         }
+        Collections.shuffle(order, new Random(seed));
+        for (int i : order) {
+            assertThat(editor.remove(key(i))).isSameAs(VALUE);
+            TreeShape.of(editor.root());
+        }
+
+        assertThat(TreeShape.of(editor.root()).nodes()).isOne();
     }
 
     @Test
@@ -110,7 +107,7 @@ class TreeEditorTest {
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(200)
     void random_changes_keep_shape_counts_and_older_roots(long seed) {
         Random random = new Random(seed);
         int keys = 10 + random.nextInt(2000);
@@ -133,10 +130,6 @@ class TreeEditorTest {
             }
         }
         check(olderRoot, olderModel, random, keys);
-    }
-
-    static LongStream seeds() {
-        return Seeds.of(200);
     }
 
     private static void changeOnce(

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A damaged file is reported with its name, or does no harm; wrong rows are never read. */
 @Tag("any-java")
 class DamageTest {
-    private static final int FLIPS_PER_FILE = Seeds.areMany() ? 6 : 2;
     private static final String DATABASE = "generation-2";
 
     private final Rows rows = Rows.random(1, 300, 200);
@@ -65,18 +65,20 @@ class DamageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".sst", "MANIFEST", "CURRENT", "OPTIONS", "IDENTITY"})
-    void a_flipped_byte_is_reported_or_does_no_harm(String kind) throws IOException {
+    @Tag("seeded")
+    void a_flipped_byte_is_reported_or_does_no_harm(String kind, TestInfo test) throws IOException {
+        int flips = Seeds.of(test, 1).areNew() ? 6 : 2;
         int reported = 0;
         for (Path file : files(kind)) {
             byte[] bytes = Files.readAllBytes(file);
-            for (int i = 0; i < FLIPS_PER_FILE; i++) {
+            for (int i = 0; i < flips; i++) {
                 byte[] flipped = bytes.clone();
-                flipped[(int) ((long) bytes.length * i / FLIPS_PER_FILE)] ^= 0x40;
+                flipped[(int) ((long) bytes.length * i / flips)] ^= 0x40;
                 reported += isReported(damaged(file, flipped)) ? 1 : 0;
             }
         }
         if (kind.equals(".sst") || kind.equals("MANIFEST")) {
-            assertThat(reported).isGreaterThan(FLIPS_PER_FILE / 2);
+            assertThat(reported).isGreaterThan(flips / 2);
         }
     }
 

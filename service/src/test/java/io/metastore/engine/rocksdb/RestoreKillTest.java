@@ -2,7 +2,7 @@ package io.metastore.engine.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.Rows;
@@ -15,13 +15,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 
 /** A process of its own, killed while it restores and flushes: a state is there as a whole. */
 @Tag("real-time")
 class RestoreKillTest {
-    private static final int KILLS = Seeds.areMany() ? 20 : 4;
+    private static final int KILLS = 4;
     private static final int ROWS = 300;
 
     /** Longer than any key of the states. */
@@ -31,9 +31,10 @@ class RestoreKillTest {
 
     @TempDir Path directory;
 
-    @Test
-    void a_kill_leaves_one_of_the_states_and_nothing_else() throws Exception {
-        Random random = new Random(1);
+    @ParameterizedTest
+    @SeedSource(1)
+    void a_kill_leaves_one_of_the_states_and_nothing_else(long seed) throws Exception {
+        Random random = new Random(seed + 1);
         for (int kill = 0; kill < KILLS; kill++) {
             Process process = start();
             // Past its first output, the process is at work; then anything may be hit.

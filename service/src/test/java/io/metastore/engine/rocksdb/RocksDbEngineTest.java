@@ -3,7 +3,7 @@ package io.metastore.engine.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Engine;
@@ -16,22 +16,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The RocksDB engine keeps what every engine promises, keeps it on disk, and frees no memory. */
+@SeedSource.Count(15) // Each makes and closes a database.
 class RocksDbEngineTest extends EngineContract {
     @TempDir Path files;
 
     @Override
     protected Engine open(Path directory) {
         return RocksDbEngine.open(directory, MemoryBudget.BYTES_MIN, Rows::metadata);
-    }
-
-    /** Fewer than elsewhere, since each makes and closes a database. */
-    static LongStream seeds() {
-        return Seeds.of(15);
     }
 
     @Test

@@ -10,7 +10,9 @@ import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 final class GatewayFuzzTest {
     private static final byte[] BODY =
@@ -35,12 +37,12 @@ final class GatewayFuzzTest {
     }
 
     @Test
-    void any_body_is_read_or_refused() {
-        Damage.seeds()
+    @Tag("seeded")
+    void any_body_is_read_or_refused(TestInfo test) {
+        Damage.seeds(test)
                 .forEach(
                         seed ->
                                 assertThatCode(() -> read(new Random(seed)))
-                                        .as("seed %d", seed)
                                         .doesNotThrowAnyException());
     }
 

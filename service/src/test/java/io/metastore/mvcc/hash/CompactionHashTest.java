@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.api.EtcdError;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
@@ -21,11 +21,9 @@ import io.metastore.mvcc.row.HistoryKey;
 import io.metastore.mvcc.row.Records;
 import java.util.Random;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The hashes of compactions in stores that are larger than a sample. */
 final class CompactionHashTest {
@@ -98,10 +96,6 @@ final class CompactionHashTest {
                 }
             };
         }
-    }
-
-    static LongStream seeds() {
-        return Seeds.of(30);
     }
 
     @Test
@@ -196,7 +190,7 @@ final class CompactionHashTest {
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(30)
     void members_agree_with_each_other_and_with_etcd_at_any_pace(long seed) {
         Random random = new Random(seed);
         int keys = 1 + random.nextInt(12);

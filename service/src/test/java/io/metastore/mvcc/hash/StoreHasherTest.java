@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.api.EtcdError;
 import io.metastore.engine.Snapshot;
 import io.metastore.level.Level;
@@ -19,21 +19,15 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("any-java")
 final class StoreHasherTest {
     private final StoreFixture fixture = new StoreFixture();
     private final StoreHasher hasher = fixture.store.hasher();
     private final HashModel model = new HashModel();
-
-    static LongStream seeds() {
-        return Seeds.of(15);
-    }
 
     @Test
     void empty_store_has_the_hash_of_the_name_of_the_bucket() {
@@ -112,7 +106,7 @@ final class StoreHasherTest {
 
     /** Histories with a step of compaction, a new compaction or a change between any two looks. */
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(15)
     void hash_follows_the_rule_however_far_compaction_has_come(long seed) {
         Random random = new Random(seed);
         int keys = 1 + random.nextInt(6);
@@ -133,7 +127,7 @@ final class StoreHasherTest {
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(15)
     void compaction_hash_follows_the_rule_when_compactions_overtake_each_other(long seed) {
         Random random = new Random(seed);
         Compactor compactor = new Compactor(fixture.store, 1 + random.nextInt(4));
@@ -155,7 +149,7 @@ final class StoreHasherTest {
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(15)
     void state_hash_does_not_depend_on_how_far_compaction_has_come(long seed) {
         Random random = new Random(seed);
         for (int i = 0; i < 60; i++) {

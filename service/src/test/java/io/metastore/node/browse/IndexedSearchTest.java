@@ -4,6 +4,7 @@ import static io.metastore.node.browse.StateFixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.metastore.SeedSource;
 import io.metastore.api.admin.Index;
 import io.metastore.api.admin.IndexList;
 import io.metastore.engine.WriteBatch;
@@ -30,12 +31,10 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** A search with an index against a scan. */
 final class IndexedSearchTest {
@@ -128,15 +127,11 @@ final class IndexedSearchTest {
         return page(state, indexes.lookup(request.prefix(), request.query()), request, ALL);
     }
 
-    static LongStream seeds() {
-        return LongStream.range(0, 24);
-    }
-
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(24)
     void answers_equal_those_of_a_scan_through_writes_compactions_and_restarts(long seed) {
         try (StateFixture state =
-                seed < 2 ? StateFixture.onDisk(directory) : StateFixture.inMemory()) {
+                seed % 24 < 2 ? StateFixture.onDisk(directory) : StateFixture.inMemory()) {
             declare(state, "p/", "f", "metadata.labels.app", "list.f");
             var run = new Run(state, new Random(seed));
             for (int step = 0; step < 500; step++) {

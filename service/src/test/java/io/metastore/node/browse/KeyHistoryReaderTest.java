@@ -3,7 +3,7 @@ package io.metastore.node.browse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.api.mvccpb.Event.EventType;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadTxn;
@@ -11,19 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 final class KeyHistoryReaderTest {
     private static final int WRITES = 150;
 
-    static LongStream seeds() {
-        return Seeds.of(20);
-    }
-
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(20)
     void history_is_that_of_the_model_however_far_compaction_is(long seed) {
         Random random = new Random(seed);
         PastStates model = new PastStates();

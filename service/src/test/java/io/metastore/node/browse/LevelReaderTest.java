@@ -4,7 +4,7 @@ import static io.metastore.node.browse.StateFixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.WriteTxn;
@@ -13,22 +13,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 final class LevelReaderTest {
     private static final ByteString SLASH = bytes("/");
     private static final int WRITES = 120;
 
-    static LongStream seeds() {
-        return Seeds.of(30);
-    }
-
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(30)
     void levels_in_memory_are_those_of_the_model(long seed) {
         try (StateFixture state = StateFixture.inMemory()) {
             compareWithModel(state, new Random(seed));

@@ -4,7 +4,7 @@ import static io.metastore.node.browse.StateFixture.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.metastore.Seeds;
+import io.metastore.SeedSource;
 import io.metastore.api.RangeEnds;
 import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
@@ -18,10 +18,8 @@ import io.metastore.node.access.Caller;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 final class RestoreTest {
     private static final Caller ALICE = BrowseFixture.user("alice");
@@ -30,12 +28,8 @@ final class RestoreTest {
     private final BrowseFixture member = new BrowseFixture(Runnable::run);
     private final PastStates model = new PastStates();
 
-    static LongStream seeds() {
-        return Seeds.of(30);
-    }
-
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(30)
     void a_prefix_is_as_it_was_and_the_rest_is_as_it_is(long seed) {
         Random random = new Random(seed);
         for (int i = 0; i < WRITES; i++) {

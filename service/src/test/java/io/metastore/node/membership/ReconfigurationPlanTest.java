@@ -14,7 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -65,13 +67,13 @@ final class ReconfigurationPlanTest {
     }
 
     @Test
-    void any_leader_ends_where_the_list_is_from_wherever_the_last_one_stopped() {
-        Seeds.of(SEEDS).forEach(seed -> new Simulation(seed).run());
+    @Tag("seeded")
+    void any_leader_ends_where_the_list_is_from_wherever_the_last_one_stopped(TestInfo test) {
+        Seeds.of(test, SEEDS).forEach(seed -> new Simulation(seed).run());
     }
 
     /** A group whose leaders stop between any two changes, while the list goes on changing. */
     private static final class Simulation {
-        private final long seed;
         private final SplittableRandom random;
         private final Set<Long> voters = new HashSet<>(Set.of(1L, 2L, 3L));
         private final Set<Long> learners = new HashSet<>();
@@ -80,7 +82,6 @@ final class ReconfigurationPlanTest {
         private long leader = 1;
 
         private Simulation(long seed) {
-            this.seed = seed;
             this.random = new SplittableRandom(seed);
         }
 
@@ -95,8 +96,8 @@ final class ReconfigurationPlanTest {
             for (int i = 0; i < STEPS_MAX && step(false); i++) {
                 // Goes on until there is nothing to do.
             }
-            assertThat(voters).as("seed %d", seed).isEqualTo(wanted(false));
-            assertThat(learners).as("seed %d", seed).isEqualTo(wanted(true));
+            assertThat(voters).isEqualTo(wanted(false));
+            assertThat(learners).isEqualTo(wanted(true));
         }
 
         private Set<Long> wanted(boolean learner) {
@@ -134,8 +135,8 @@ final class ReconfigurationPlanTest {
                             List.copyOf(wanted(false)),
                             leader);
             step.ifPresent(s -> take(s, crash));
-            assertThat(voters).as("seed %d", seed).isNotEmpty();
-            assertThat(learners).as("seed %d", seed).doesNotContainAnyElementsOf(voters);
+            assertThat(voters).isNotEmpty();
+            assertThat(learners).doesNotContainAnyElementsOf(voters);
             if (crash || !voters.contains(leader)) {
                 List<Long> candidates = List.copyOf(voters);
                 leader = candidates.get(random.nextInt(candidates.size()));
@@ -161,7 +162,7 @@ final class ReconfigurationPlanTest {
                 }
             }
             assertThat(step.action() == Action.REMOVE_VOTER && id == leader)
-                    .as("a leader removes itself, seed %d", seed)
+                    .as("a leader removes itself")
                     .isFalse();
         }
     }
