@@ -83,11 +83,11 @@ final class Repair {
                                                 + " differs. The condition AutoRepair says whether the members repair that")));
     }
 
-    /** A pod that is not serving can be restarted with a new template at any time. */
+    /** A pod that is not serving can be restarted with a new template, even without a quorum. */
     static Optional<Decision> brokenPod(ObservedState state) {
         return state.pods().stream()
                 .filter(pod -> !pod.terminating() && pod.isDown())
-                .filter(pod -> !state.hasCurrentTemplate(pod))
+                .filter(pod -> !state.hasCurrentTemplate(pod) && !mayHoldMajority(state, pod))
                 .findFirst()
                 .map(
                         pod ->
@@ -95,6 +95,17 @@ final class Repair {
                                         new Step.RestartPod(pod),
                                         "restart pod %d, which is down, with the new template"
                                                 .formatted(pod.ordinal())));
+    }
+
+    /**
+     * A member votes before it answers the operator. The member list proves that there is a
+     * majority, so if too few voters answer, a silent one belongs to it.
+     */
+    private static boolean mayHoldMajority(ObservedState state, Pod pod) {
+        return !pod.failed()
+                && state.member(pod.ordinal())
+                        .filter(member -> !Quorum.survivesAbsence(state, member))
+                        .isPresent();
     }
 
     /** While a member is down, optional steps wait. */

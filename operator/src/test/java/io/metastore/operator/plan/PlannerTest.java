@@ -315,4 +315,14 @@ final class PlannerTest {
                         .wants(new DesiredState(3, "u", false, true, true, true));
         assertThat(step(scene, Step.RestartPod.class).pod().ordinal()).isZero();
     }
+
+    @Test
+    void a_silent_pod_is_not_restarted_while_the_majority_may_need_it() {
+        Scene scene = Scene.settled(3).wantsTemplate("u").down(1);
+        assertThat(step(scene, Step.RestartPod.class).pod().ordinal()).isOne();
+
+        assertThat(waits(scene.down(2))).isEqualTo(Reason.MemberDown);
+        assertThat(step(scene.crashing(2), Step.RestartPod.class).pod().ordinal()).isEqualTo(2);
+        assertThat(step(scene.withoutQuorum(), Step.RestartPod.class).pod().ordinal()).isOne();
+    }
 }
