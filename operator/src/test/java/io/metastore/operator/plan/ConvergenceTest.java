@@ -2,17 +2,16 @@ package io.metastore.operator.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.SeedSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The planner on a simulated cluster, with faults and crashes between any two steps. */
 @Tag("any-java")
@@ -24,10 +23,6 @@ final class ConvergenceTest {
     private final SimulatedCluster cluster = new SimulatedCluster();
     private final SimulatedOperator operator = new SimulatedOperator(cluster);
     private final List<Step> taken = new ArrayList<>();
-
-    static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("planner.seeds", 300));
-    }
 
     @Test
     void a_new_cluster_begins_with_one_member_and_grows_by_learners() {
@@ -75,7 +70,7 @@ final class ConvergenceTest {
     }
 
     @ParameterizedTest
-    @MethodSource("seeds")
+    @SeedSource(300)
     void converges_whatever_happens_between_two_steps(long seed) {
         Random random = new Random(seed);
         for (int event = 0; event < EVENTS; event++) {
