@@ -43,8 +43,18 @@ tool() { src/test/builders/build.sh "$@"; }
 # For members that end before Java's second compiler would pay off. The packages and the soak test keep the real options.
 short_lived() { METASTORE_JAVA_OPTS=-XX:TieredStopAtLevel=1 "$@"; }
 
-# Compiles and packages all modules and their tests, and makes the class archive.
-build_all() { ./mvnw -B -ntp verify -DskipTests -Darchive.skip=false "$@"; }
+# make_archive JAVA: the class archive for that Java.
+make_archive() {
+  "$1" -cp service/target/quarkus-app/quarkus-run.jar io.metastore.cli.archive.ClassArchive @service/src/main/jvm/jvm.options
+}
+
+# Compiles and packages all modules and their tests, unless the tier verify just has.
+build_all() {
+  [[ " $CI_PASSED " == *' verify '* ]] || ./mvnw -B -ntp verify -DskipTests
+  # The launcher takes the program for outdated if the build had no reason to write it again.
+  touch service/target/built
+  make_archive "${JAVA_HOME:+$JAVA_HOME/bin/}java"
+}
 
 # With a short name, Maven would download all plugins to find it.
 plugin=org.apache.maven.plugins:maven

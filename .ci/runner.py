@@ -77,10 +77,11 @@ def longest_waiting(tiers: list[Tier], passed: dict[str, tuple[float, float]], l
             yield tier
 
 
-def supervise(script: Path, tier: Tier) -> int:
+def supervise(script: Path, tier: Tier, passed: list[str]) -> int:
     """Runs a tier below this process, which adopts all that the tier starts: so their CPU time counts, and none stays."""
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
-    shell = subprocess.Popen(["bash", script], env=os.environ | {"CI_TIER": tier.name}, stdin=subprocess.DEVNULL)
+    variables = {"CI_TIER": tier.name, "CI_PASSED": " ".join(passed)}
+    shell = subprocess.Popen(["bash", script], env=os.environ | variables, stdin=subprocess.DEVNULL)
     # The traps of a tier's scripts remove mounts and files. They get the time for it.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, lambda *_: os.killpg(0, signal.SIGINT))
@@ -129,7 +130,7 @@ class Run:
                 if log:
                     os.dup2(os.open(log, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_APPEND, 0o644), 1)
                     os.dup2(1, 2)
-                status = supervise(self.script, tier)
+                status = supervise(self.script, tier, [name for name, result in self.results.items() if result.passed])
             finally:
                 os._exit(status)
         self.running[pid] = (tier, self.elapsed(), log)

@@ -30,6 +30,7 @@ import io.vertx.ext.web.Route;
 /** The structure of the service, as docs/ARCHITECTURE.md draws it. */
 @AnalyzeClasses(packages = "io.metastore", importOptions = DoNotIncludeTests.class)
 @ArchTag("any-java")
+@ArchTag("slow")
 final class ArchitectureTest {
     @ArchTest
     static final ArchRule arrows_point_down =

@@ -22,6 +22,7 @@ import java.util.TreeSet;
 /** The structure of the commands, and their class path. */
 @AnalyzeClasses(packages = "io.metastore", importOptions = DoNotIncludeTests.class)
 @ArchTag("any-java")
+@ArchTag("slow")
 final class ArchitectureTest {
     @ArchTest
     static final ArchRule tools_know_nothing_of_the_bench =

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FirstAnswersTest {
@@ -60,6 +61,7 @@ class FirstAnswersTest {
     }
 
     @Test
+    @Tag("slow")
     void the_first_answer_finds_everything_loaded() throws Exception {
         Thread here = Thread.currentThread();
         ClassLoader usual = here.getContextClassLoader();

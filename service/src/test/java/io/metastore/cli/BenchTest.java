@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.metastore.cli.tool.ExitCode;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +79,7 @@ class BenchTest {
                 "lease-keepalive --ttl 0 | --ttl must be at least 1",
                 "lock --locks 0 | --locks must be at least 1",
             })
+    @Tag("slow")
     void numbers_that_make_no_sense_are_refused_before_anything_is_asked(
             String arguments, String why) {
         assertThat(bench(arguments.split(" ", -1))).isEqualTo(ExitCode.USAGE);
@@ -112,6 +114,7 @@ class BenchTest {
     }
 
     @Test
+    @Tag("slow")
     void without_somebody_who_watches_the_result_is_all_that_is_said() {
         try (var member = new FakeMember()) {
             assertThat(bench("put", "--total", "3", "-w", "json", "--endpoints", member.endpoint()))

@@ -76,6 +76,7 @@ class CheckTest {
         "member/snapshot/snapshot_1/position, snapshot",
         "member/snapshot/snapshot_1/state/state.snapshot, snapshot",
     })
+    @Tag("slow")
     void a_flipped_bit_is_found_in_its_file(String file, String part) throws IOException {
         try (var bytes = new RandomAccessFile(data.resolve(file).toFile(), "rw")) {
             // The first byte of the cluster file is a tag, without which it cannot be read.

@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -177,6 +178,7 @@ class ContinuousBackupTest {
     }
 
     @Test
+    @Tag("slow")
     void a_point_is_named_as_for_a_cluster() throws IOException {
         tenSeconds();
 
@@ -282,6 +284,7 @@ class ContinuousBackupTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"missing", "truncated", "empty", "changed", "replaced"})
+    @Tag("slow")
     void damage_is_named_with_the_last_good_point(String how) throws IOException {
         tenSeconds();
         byte[] bytes = Files.readAllBytes(segment(4));

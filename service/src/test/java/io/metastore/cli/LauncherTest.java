@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -157,6 +158,7 @@ class LauncherTest {
 
     @ParameterizedTest
     @MethodSource("leadingFlags")
+    @Tag("slow")
     void a_flag_before_a_command_starts_no_member(String flag) throws Exception {
         assertThat(calls((flag + " del --prefix /x").split(" ", -1)))
                 .singleElement()

@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -178,6 +179,7 @@ class SnapshotSaveTest {
     }
 
     @Test
+    @Tag("slow")
     void an_object_in_s3_appears_as_a_whole_or_not_at_all() throws IOException {
         System.setProperty("aws.accessKeyId", "user");
         System.setProperty("aws.secretAccessKey", "password");

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -78,6 +79,7 @@ final class Http2GuardTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void a_client_that_does_not_stop_is_read_less_often_and_then_disconnected(Flood flood) {
         int pauses = 0;
         for (int second = 0; channel.isOpen(); second++) {

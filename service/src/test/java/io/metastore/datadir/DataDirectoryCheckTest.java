@@ -39,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32;
 import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,6 +113,7 @@ class DataDirectoryCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void a_sound_directory_is_good_and_no_byte_of_it_changes() throws IOException {
         Map<String, Long> before = checksums();
         CheckReport report = check();
@@ -176,6 +178,7 @@ class DataDirectoryCheckTest {
     }
 
     @Test
+    @Tag("slow")
     void a_snapshot_may_be_ahead_of_its_position() throws IOException {
         damage(batch -> batch.applied(5, 1));
         takeCheckpoint();

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class SnapshotFileTest {
     }
 
     @Test
+    @Tag("slow")
     void a_flipped_bit_anywhere_is_refused() throws IOException {
         byte[] whole = smallFile();
         for (int position = 0; position < whole.length; position++) {

@@ -23,6 +23,7 @@ import io.vertx.core.http.HttpClient;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Calls on a connection whose window others keep full. */
@@ -33,6 +34,7 @@ final class FullWindowTest {
     private final CompletableFuture<Integer> shareOfThePatient = new CompletableFuture<>();
 
     @Test
+    @Tag("slow")
     void a_keepalive_does_not_wait_for_room() throws Exception {
         try (var member = new SoloMember();
                 var server =

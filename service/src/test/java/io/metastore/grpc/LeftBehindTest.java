@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -66,6 +67,7 @@ final class LeftBehindTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void a_client_that_left_has_no_watcher_no_place_in_a_queue_and_no_backup(Departure way) {
         HttpClient client = server.client(way == Departure.RESETS_CONNECTION);
         List<HttpClientRequest> calls = new ArrayList<>();

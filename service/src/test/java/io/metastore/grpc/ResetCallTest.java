@@ -12,6 +12,7 @@ import io.metastore.api.mvccpb.KeyValue;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The beginning of a large response may still wait for the socket when its call is reset. */
@@ -29,6 +30,7 @@ final class ResetCallTest {
     }
 
     @Test
+    @Tag("slow")
     void a_client_receives_nothing_that_is_for_others() throws Exception {
         try (var server = new GrpcFixture(List.of(new Letters()));
                 var hostile = new RawClient(server.port())) {

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class EtcdDirectoryTest {
                 "etcd-3.7-killed",
                 "etcd-3.7-stopped"
             })
+    @Tag("slow")
     void holds_what_the_same_etcd_makes_of_it(String name) {
         Engine engine = loaded(Fixture.directory(name, root));
 

@@ -13,6 +13,7 @@ import io.metastore.engine.Snapshot;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class PageCountsTest {
@@ -22,6 +23,7 @@ final class PageCountsTest {
     private long rowsRead;
 
     @Test
+    @Tag("slow")
     void a_page_is_what_a_range_returns_whatever_was_asked_before() {
         var random = new Random(1);
         for (int i = 0; i < 20_000; i++) {

@@ -97,6 +97,11 @@ final class VersionsTest {
 
     private static PeerSettings settings(PeerIdentity self, PeerLevels levels) {
         return new PeerSettings(
-                self, levels, Optional.empty(), 120_000, TestPeers.SILENCE_MILLIS, PeerTraffic.NONE);
+                self,
+                levels,
+                Optional.empty(),
+                120_000,
+                TestPeers.SILENCE_MILLIS,
+                PeerTraffic.NONE);
     }
 }

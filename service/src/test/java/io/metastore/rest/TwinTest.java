@@ -16,6 +16,7 @@ import io.metastore.node.kv.KvService;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -33,6 +34,7 @@ final class TwinTest {
     private long lastSeen;
 
     @Test
+    @Tag("slow")
     void http_and_grpc_leave_the_same_state() throws Exception {
         try (SoloMember twin = new SoloMember()) {
             KvService overHttp = REST.node().tenant().kv();

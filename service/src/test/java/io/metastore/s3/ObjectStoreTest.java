@@ -212,6 +212,7 @@ final class ObjectStoreTest {
     }
 
     @Test
+    @Tag("slow")
     void a_store_that_hangs_up_during_a_body_is_asked_first_the_next_time() {
         aws.next.add(
                 exchange -> {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three whole members in virtual time, with the priorities 0, 1 and 2. */
@@ -45,6 +46,7 @@ final class LeaderPriorityTest {
     }
 
     @Test
+    @Tag("slow")
     void a_member_that_fails_again_and_again_causes_no_series_of_transfers() {
         for (int round = 0; round < 6; round++) {
             preferred.crash();
@@ -59,6 +61,7 @@ final class LeaderPriorityTest {
     }
 
     @Test
+    @Tag("slow")
     void a_leader_that_a_client_has_chosen_stays_although_the_previous_one_restarts() {
         SimulatedMember chosen = cluster.members().get(0);
         preferred.handOver(chosen.id());

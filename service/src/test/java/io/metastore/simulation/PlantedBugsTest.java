@@ -25,6 +25,7 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void a_planted_bug_is_found(Bug bug) {
         int first = FIRST_SEEDS.getOrDefault(bug, 0);
         LongStream seeds = LongStream.range(0, SEEDS_MAX).map(i -> (first + i) % SEEDS_MAX);

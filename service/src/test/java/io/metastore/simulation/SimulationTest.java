@@ -91,6 +91,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void the_same_seed_makes_the_same_steps() {
         Result first = Simulation.run(7, Bugs.none());
         Result second = Simulation.run(7, Bugs.none());

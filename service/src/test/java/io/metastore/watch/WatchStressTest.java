@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real threads: one publishes, two event loops serve streams that are slow in between. */
@@ -29,6 +30,7 @@ class WatchStressTest {
             List.of(Executors.newSingleThreadExecutor(), Executors.newSingleThreadExecutor());
 
     @Test
+    @Tag("slow")
     void streams_that_stop_and_go_miss_nothing() throws Exception {
         WatchHub hub =
                 new WatchHub(

@@ -98,7 +98,8 @@ final class ScenarioExtension
         }
         Launcher launcher = new Launcher(scenario.setup(), "shared-" + scenario.runner());
         try {
-            return new Shared(launcher, launcher.start("--election-timeout", SHARED_ELECTION_MILLIS));
+            return new Shared(
+                    launcher, launcher.start("--election-timeout", SHARED_ELECTION_MILLIS));
         } catch (RuntimeException | AssertionError e) {
             launcher.close();
             store.put(failureKey, e);

@@ -72,6 +72,7 @@ final class WatchLargeIT {
     }
 
     @Test
+    @Tag("real-time")
     void a_reader_that_stands_still_holds_nobody_up_and_gets_everything_later() {
         String value = "x".repeat(16_000);
         try (WatchStream slow = client.watch();

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -65,6 +66,7 @@ class CopyAndEditTest {
     }
 
     @Test
+    @Tag("slow")
     void an_editor_that_changes_nothing_saves_nothing() {
         valueIs("hello\n");
 

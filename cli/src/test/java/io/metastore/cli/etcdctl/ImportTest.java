@@ -21,6 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -146,6 +147,7 @@ final class ImportTest {
     }
 
     @Test
+    @Tag("slow")
     void transactions_fit_the_limit_of_the_member() {
         admission =
                 request ->
@@ -160,6 +162,7 @@ final class ImportTest {
     }
 
     @Test
+    @Tag("slow")
     void a_large_input_is_written_while_it_is_read() {
         assertThat(script.run(lines(17, 1 << 20) + "?", IMPORT)).isEqualTo(3);
 

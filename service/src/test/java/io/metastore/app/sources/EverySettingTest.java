@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,6 +50,7 @@ class EverySettingTest {
 
     @ParameterizedTest
     @MethodSource("accepted")
+    @Tag("slow")
     void a_member_takes_each_setting_by_flag_variable_and_file(Setting setting) throws IOException {
         List<Setting> given =
                 Stream.concat(

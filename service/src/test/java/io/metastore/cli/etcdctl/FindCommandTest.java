@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Searches with conditions, on a real member and on a server that cannot search. */
@@ -36,6 +37,7 @@ final class FindCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void a_member_checks_the_conditions() throws Exception {
         try (var server = new SoloServer()) {
             EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();

@@ -15,6 +15,7 @@ import io.metastore.grpc.SoloServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class IndexCommandsTest {
@@ -37,6 +38,7 @@ final class IndexCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void find_uses_an_index_until_it_is_removed_and_keeps_to_the_permissions() throws Exception {
         try (var server = new SoloServer()) {
             EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();

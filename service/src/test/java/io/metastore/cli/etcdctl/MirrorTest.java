@@ -6,6 +6,7 @@ import io.metastore.Eventually;
 import io.metastore.grpc.SoloServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Copies between two members, with interruptions. */
@@ -71,6 +72,7 @@ class MirrorTest {
     }
 
     @Test
+    @Tag("slow")
     void a_copy_continues_where_it_was_interrupted() throws Exception {
         try (Copy copy = new Copy()) {
             copy.awaitEqual();
@@ -89,6 +91,7 @@ class MirrorTest {
     }
 
     @Test
+    @Tag("slow")
     void after_a_compaction_all_keys_are_compared() throws Exception {
         try (Copy copy = new Copy()) {
             copy.awaitEqual();
@@ -107,6 +110,7 @@ class MirrorTest {
     }
 
     @Test
+    @Tag("slow")
     void a_copy_deletes_no_keys_that_were_there_before() throws Exception {
         run(destination, "put", "copy/mine", "1");
         String[] flags = {"--prefix", "k/", "--dest-prefix", "copy/"};

@@ -15,6 +15,7 @@ import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.api.healthpb.HealthCheckResponse;
 import io.metastore.api.healthpb.HealthCheckResponse.ServingStatus;
 import io.metastore.node.access.UnavailableException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,6 +85,7 @@ class RejectingMemberTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void a_command_passes_over_members_that_are_not_ready(boolean users) {
         try (var sick = member(false, users);
                 var well = member(true, users);

@@ -32,6 +32,7 @@ final class SettingsCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void only_root_may_use_them() throws Exception {
         try (var server = new SoloServer()) {
             EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();

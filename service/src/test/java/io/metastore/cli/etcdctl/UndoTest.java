@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The way back, with a real member. */
@@ -45,6 +46,7 @@ final class UndoTest {
     }
 
     @Test
+    @Tag("slow")
     void deletions_are_listed_first_and_a_script_needs_yes() {
         ok("del --prefix /config/");
         ok("put /config/c 3");
@@ -119,6 +121,7 @@ final class UndoTest {
     }
 
     @Test
+    @Tag("slow")
     void many_keys_come_back_and_newer_ones_can_stay() {
         IntStream.range(0, 150)
                 .forEach(i -> assertThat(script.run("put", "/config/many/" + i, "x")).isZero());
@@ -156,6 +159,7 @@ final class UndoTest {
     }
 
     @Test
+    @Tag("slow")
     void an_observer_sees_the_load_but_changes_nothing() {
         for (String command :
                 List.of(
@@ -207,6 +211,7 @@ final class UndoTest {
     }
 
     @Test
+    @Tag("slow")
     void a_user_can_name_several_members() {
         for (String command :
                 List.of(

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ final class UpgradeAccessTest {
     }
 
     @Test
+    @Tag("slow")
     void only_root_may_ask_or_finish_and_the_audit_log_says_who_did(@TempDir Path directory)
             throws Exception {
         Path file = directory.resolve("audit.log");

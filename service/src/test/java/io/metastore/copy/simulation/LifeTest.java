@@ -66,6 +66,7 @@ class LifeTest {
     }
 
     @Test
+    @Tag("slow")
     void the_same_seed_makes_the_same_life() {
         assertThat(live(3, 3 * Stage.MINUTE)).isEqualTo(live(3, 3 * Stage.MINUTE));
     }

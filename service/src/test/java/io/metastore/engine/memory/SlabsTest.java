@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -140,6 +141,7 @@ final class SlabsTest {
     }
 
     @Test
+    @Tag("slow")
     void a_snapshot_has_every_byte_while_its_values_are_moved_deleted_and_collected() {
         fill(true);
         var done = new AtomicBoolean();

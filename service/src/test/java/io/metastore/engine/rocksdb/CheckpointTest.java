@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class CheckpointTest {
     }
 
     @Test
+    @Tag("slow")
     void a_checkpoint_goes_into_another_engine_of_either_kind() {
         assertThat(format.isIn(snapshot)).isTrue();
         assertThat(format.open(snapshot).appliedIndex()).isEqualTo(rows.appliedIndex());
@@ -101,6 +103,7 @@ class CheckpointTest {
     }
 
     @Test
+    @Tag("slow")
     void any_damage_is_named_and_leaves_the_state() throws IOException {
         try (Engine other = open("two");
                 Engine memory = new MemoryEngine()) {

@@ -42,6 +42,7 @@ class DamageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".sst", "MANIFEST", "CURRENT"})
+    @Tag("slow")
     void a_missing_file_stops_the_open(String kind) throws IOException {
         for (Path file : files(kind)) {
             assertThatThrownBy(() -> readAll(damaged(file, null)))
@@ -52,6 +53,7 @@ class DamageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".sst", "MANIFEST", "CURRENT"})
+    @Tag("slow")
     void a_file_that_is_cut_off_stops_the_open(String kind) throws IOException {
         for (Path file : files(kind)) {
             byte[] bytes = Files.readAllBytes(file);

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -32,6 +33,7 @@ class LayoutUpgradeTest {
     @TempDir private Path directory;
 
     @Test
+    @Tag("slow")
     void the_first_layout_gets_its_summaries() throws Exception {
         write(1);
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ class MemoryBudgetTest {
     }
 
     @Test
+    @Tag("slow")
     void a_state_larger_than_the_budget_stays_within_it(@TempDir Path directory) {
         long budget = MemoryBudget.BYTES_MIN;
         Random random = new Random(1);
@@ -77,6 +79,7 @@ class MemoryBudgetTest {
     }
 
     @Test
+    @Tag("slow")
     void a_large_budget_has_the_filters_of_metadata_on_top_and_a_small_one_within(
             @TempDir Path directory) {
         int keys = 50_000;

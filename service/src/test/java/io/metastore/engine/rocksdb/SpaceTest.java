@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class SpaceTest {
     }
 
     @Test
+    @Tag("slow")
     void it_comes_back_by_itself_after_deletions_that_were_flushed() throws InterruptedException {
         fillAndMerge();
         long before = engine.sizeBytes();
@@ -91,6 +93,7 @@ class SpaceTest {
     }
 
     @Test
+    @Tag("slow")
     void the_engine_can_be_closed_and_opened_while_it_comes_back() {
         fillAndMerge();
         deleteNineOfTen();
@@ -103,6 +106,7 @@ class SpaceTest {
     }
 
     @Test
+    @Tag("slow")
     void a_few_deletions_cause_no_merge_of_the_history() throws InterruptedException {
         fillAndMerge();
         long before = engine.sizeBytes();
@@ -122,6 +126,7 @@ class SpaceTest {
     }
 
     @Test
+    @Tag("slow")
     void size_in_use_goes_down_with_deletions_before_the_space_is_back() {
         fillAndMerge();
         long before = engine.sizeInUseBytes();

@@ -17,6 +17,7 @@ import io.metastore.engine.memory.MemoryEngine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class TwinFamiliesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("slow")
     void a_state_replaces_one_of_the_other_kind_in_both_formats(boolean tenant) throws Exception {
         Path checkpoint = Files.createDirectory(files.resolve("checkpoint"));
         Path file = Files.createDirectory(files.resolve("file"));

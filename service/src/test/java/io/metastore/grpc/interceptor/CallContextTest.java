@@ -12,6 +12,7 @@ import io.metastore.grpc.GrpcFixture;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class CallContextTest {
@@ -19,6 +20,7 @@ final class CallContextTest {
 
     /** Clients take turns for the log by their addresses, with and without authentication. */
     @Test
+    @Tag("slow")
     void a_write_shows_where_it_comes_from() {
         var interceptor = new CallRules(() -> true, () -> false, new CertificateUsers(false));
         try (var server = new GrpcFixture(List.of(new Keys()), interceptor)) {

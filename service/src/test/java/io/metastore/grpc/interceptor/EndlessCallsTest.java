@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class EndlessCallsTest {
@@ -51,6 +52,7 @@ final class EndlessCallsTest {
     }
 
     @Test
+    @Tag("slow")
     void only_calls_that_may_last_for_ever_are_ended() throws InterruptedException {
         var watch = call("etcdserverpb.Watch/Watch");
         var lock = call("v3lockpb.Lock/Lock");

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ final class PresentedTest {
     }
 
     @Test
+    @Tag("slow")
     void a_certificate_names_the_user_if_that_is_wanted() {
         assertThat(certificateName(new Metadata(), true)).isEqualTo("alice");
         assertThat(certificateName(new Metadata(), false)).isNull();

@@ -13,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class GatewayStreamTest {
@@ -153,6 +154,7 @@ final class GatewayStreamTest {
     }
 
     @Test
+    @Tag("slow")
     void service_is_told_to_wait_for_a_client_that_does_not_read() throws Exception {
         try (RawRequest snapshot = new RawRequest(http.port(), "/v3/maintenance/snapshot")) {
             snapshot.send("{}").end();

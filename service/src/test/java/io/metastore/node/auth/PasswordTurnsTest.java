@@ -7,6 +7,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.node.ManualTimer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PasswordTurnsTest {
@@ -78,6 +79,7 @@ class PasswordTurnsTest {
     }
 
     @Test
+    @Tag("slow")
     void clients_are_forgotten_after_a_while() {
         for (int i = 0; i < PasswordTurns.CLIENTS_MAX; i++) {
             add("client " + i, false);

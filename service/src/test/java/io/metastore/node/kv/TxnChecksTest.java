@@ -15,6 +15,7 @@ import io.metastore.command.Command;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -103,6 +104,7 @@ final class TxnChecksTest {
     /** Comparing each put with each delete would take minutes. */
     @Test
     @Timeout(120)
+    @Tag("slow")
     void many_operations_are_checked_quickly() {
         int[] number = {0};
         TxnRequest deletes = tree(2, () -> delete("a" + number[0]++, "a" + number[0] + "x"));

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +84,7 @@ class CorruptionTest {
     }
 
     @Test
+    @Tag("slow")
     void flipped_byte_anywhere_stops_the_start_or_loses_nothing() throws IOException {
         var random = new Random(42);
         int refused = 0;

@@ -104,6 +104,7 @@ final class TopResourceTest {
     }
 
     @Test
+    @Tag("slow")
     void only_root_may_ask() throws Exception {
         for (String user : List.of("root", "alice")) {
             String body = "{\"name\":\"%s\",\"password\":\"secret\"}".formatted(user);

@@ -18,6 +18,7 @@ import jdk.jfr.FlightRecorder;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +101,7 @@ final class DebugEndpointsTest {
     }
 
     @Test
+    @Tag("slow")
     void a_recording_is_withheld_if_somebody_else_recorded_meanwhile() throws Exception {
         try (var own = new FlightRecording()) {
             own.start();

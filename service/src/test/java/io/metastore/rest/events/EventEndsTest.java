@@ -18,6 +18,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -114,6 +115,7 @@ final class EventEndsTest {
     }
 
     @Test
+    @Tag("slow")
     void a_client_that_compaction_has_overtaken_is_told() throws Exception {
         try (Socket client = new Socket()) {
             client.setReceiveBufferSize(4096);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.metastore.rest.RestFixture;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -13,6 +14,7 @@ final class EventRightsTest {
     @RegisterExtension static final RestFixture REST = new RestFixture();
 
     @Test
+    @Tag("slow")
     void a_stream_ends_when_its_user_may_no_longer_read() throws Exception {
         send("POST", "roles", "{\"name\":\"app\"}");
         send("POST", "roles/app/permissions", "{\"prefix\":\"app/\"}");

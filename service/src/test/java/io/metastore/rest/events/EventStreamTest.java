@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -43,6 +44,7 @@ final class EventStreamTest {
     }
 
     @Test
+    @Tag("slow")
     void a_large_deletion_has_all_previous_values() throws Exception {
         String value = "v".repeat(1_000_000);
         for (int i = 0; i < 20; i++) {
@@ -65,6 +67,7 @@ final class EventStreamTest {
     }
 
     @Test
+    @Tag("slow")
     void a_client_that_is_cut_off_at_any_byte_sees_the_whole_history() throws Exception {
         Random random = new Random(7);
         long start = revision(REST.put("/kv/cut/start", ""));
@@ -187,6 +190,7 @@ final class EventStreamTest {
     }
 
     @Test
+    @Tag("slow")
     void a_client_far_behind_gets_everything() throws Exception {
         long start = revision(REST.put("/kv/behind/start", ""));
         String value = "x".repeat(50_000);

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -37,6 +38,7 @@ final class OpenApiTest {
     }
 
     @Test
+    @Tag("slow")
     void each_example_works() throws Exception {
         for (Operation operation : Operation.inOrderOfExamples()) {
             Operation.Body body = operation.exampleBody();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -43,6 +44,7 @@ final class CallTwinsTest {
     @RegisterExtension static final RestFixture REST = new RestFixture();
 
     @Test
+    @Tag("slow")
     void each_call_over_http_means_what_its_twin_means() throws Exception {
         Set<String> called;
         try (Twins twins = new Twins(REST)) {

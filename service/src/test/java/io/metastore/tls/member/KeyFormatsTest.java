@@ -31,6 +31,7 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ final class KeyFormatsTest {
         "EC, SHA256withECDSA, PRIVATE KEY",
         "Ed25519, Ed25519, PRIVATE KEY"
     })
+    @Tag("slow")
     void a_server_uses_the_key(String type, String signature, String header) throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(type);
         if (type.equals("EC")) {
