@@ -89,6 +89,7 @@
     <error-prone.version>2.42.0</error-prone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
+    <antrun-plugin.version>3.1.0</antrun-plugin.version>
     <build-helper-plugin.version>3.6.1</build-helper-plugin.version>
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <dependency-plugin.version>3.7.0</dependency-plugin.version>
@@ -353,7 +354,6 @@
               <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
               <tests.full>${tests.full}</tests.full>
               <tests.seeds>${tests.seeds}</tests.seeds>
-              <e2e.seed>${e2e.seed}</e2e.seed>
               <e2e.kills>${e2e.kills}</e2e.kills>
             </systemPropertyVariables>
             <excludedGroups>${tests.without}</excludedGroups>

@@ -324,6 +324,39 @@
         </configuration>
       </plugin>
       <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- They would inspect each test class for Quarkus' annotations, which no unit test has. -->
+          <classpathDependencyExcludes>
+            <exclude>io.quarkus:quarkus-junit</exclude>
+            <exclude>io.quarkus:quarkus-junit-config</exclude>
+          </classpathDependencyExcludes>
+        </configuration>
+      </plugin>
+      <plugin>
+        <!-- The next plugin reads either all libraries, which takes 15 s, or none. It borrows the few classes that it needs. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>borrow-results</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.outputDirectory}/io/metastore/result</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>../common/target/classes/io/metastore/result</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- Describes the REST resources, and merges META-INF/openapi.yaml (docs/adr/0035). -->
         <groupId>io.smallrye</groupId>
         <artifactId>smallrye-open-api-maven-plugin</artifactId>
@@ -331,6 +364,7 @@
         <configuration>
           <outputDirectory>${project.build.outputDirectory}/rest</outputDirectory>
           <outputFileTypeFilter>YAML</outputFileTypeFilter>
+          <scanDependenciesDisable>true</scanDependenciesDisable>
           <scanners>JAX-RS</scanners>
           <scanPackages>io.metastore.rest,io.metastore.result</scanPackages>
           <operationIdStrategy>PACKAGE_CLASS_METHOD</operationIdStrategy>
@@ -343,6 +377,25 @@
             <goals>
               <goal>generate-schema</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>${antrun-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>return-results</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="${project.build.outputDirectory}/io/metastore/result" />
+              </target>
+            </configuration>
           </execution>
         </executions>
       </plugin>

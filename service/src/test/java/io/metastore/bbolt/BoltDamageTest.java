@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
 @Tag("any-java")
+@Tag("slow")
 final class BoltDamageTest {
     private static final int PAGE = BoltWriter.PAGE_BYTES;
     private static final Duration PATIENCE = Duration.ofSeconds(120);

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class BenchTest {
     private final ToolRun tool = new ToolRun().withoutTime();
 
@@ -79,7 +80,6 @@ class BenchTest {
                 "lease-keepalive --ttl 0 | --ttl must be at least 1",
                 "lock --locks 0 | --locks must be at least 1",
             })
-    @Tag("slow")
     void numbers_that_make_no_sense_are_refused_before_anything_is_asked(
             String arguments, String why) {
         assertThat(bench(arguments.split(" ", -1))).isEqualTo(ExitCode.USAGE);
@@ -114,7 +114,6 @@ class BenchTest {
     }
 
     @Test
-    @Tag("slow")
     void without_somebody_who_watches_the_result_is_all_that_is_said() {
         try (var member = new FakeMember()) {
             assertThat(bench("put", "--total", "3", "-w", "json", "--endpoints", member.endpoint()))

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("any-java")
+@Tag("slow")
 class CheckTest {
     @TempDir private static Path sound;
     @TempDir private Path directory;
@@ -76,7 +77,6 @@ class CheckTest {
         "member/snapshot/snapshot_1/position, snapshot",
         "member/snapshot/snapshot_1/state/state.snapshot, snapshot",
     })
-    @Tag("slow")
     void a_flipped_bit_is_found_in_its_file(String file, String part) throws IOException {
         try (var bytes = new RandomAccessFile(data.resolve(file).toFile(), "rw")) {
             // The first byte of the cluster file is a tag, without which it cannot be read.

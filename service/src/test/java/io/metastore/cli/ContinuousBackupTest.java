@@ -55,6 +55,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands for a location that a made-up feed has filled: one put and one mark per second. */
+@Tag("slow")
 class ContinuousBackupTest {
     private static final Instant START = Instant.parse("2020-01-05T09:41:00Z");
     private static final String KEY = "KioqKioqKioqKioqKioqKioqKioqKioqKioqKioqKio=";
@@ -178,7 +179,6 @@ class ContinuousBackupTest {
     }
 
     @Test
-    @Tag("slow")
     void a_point_is_named_as_for_a_cluster() throws IOException {
         tenSeconds();
 
@@ -284,7 +284,6 @@ class ContinuousBackupTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"missing", "truncated", "empty", "changed", "replaced"})
-    @Tag("slow")
     void damage_is_named_with_the_last_good_point(String how) throws IOException {
         tenSeconds();
         byte[] bytes = Files.readAllBytes(segment(4));

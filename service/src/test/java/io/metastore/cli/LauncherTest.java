@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The launcher with a program and a Java that only write down how they are called. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
 class LauncherTest {
     private static final String BUILD = "17.0.15+6";
 
@@ -158,7 +159,6 @@ class LauncherTest {
 
     @ParameterizedTest
     @MethodSource("leadingFlags")
-    @Tag("slow")
     void a_flag_before_a_command_starts_no_member(String flag) throws Exception {
         assertThat(calls((flag + " del --prefix /x").split(" ", -1)))
                 .singleElement()

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the tools say and leave behind; the requests themselves are tried in S3BackupIT. */
+@Tag("slow")
 class SnapshotInS3Test {
     private static final String ADDRESS = "s3://backups/team/monday.db";
     private static final String OBJECT = "/backups/team/monday.db";

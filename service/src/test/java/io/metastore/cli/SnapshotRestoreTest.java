@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("any-java")
+@Tag("slow")
 class SnapshotRestoreTest {
     @TempDir private Path directory;
     private final ToolRun tool = new ToolRun();
@@ -60,7 +61,6 @@ class SnapshotRestoreTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3.4", "3.5", "3.6", "3.7"})
-    @Tag("slow")
     void what_etcd_saved_becomes_a_sound_data_directory(String release) {
         Path snapshot = ToolRun.etcdSnapshot(release, directory);
         assertThat(restore(snapshot, "--disable-auth")).isZero();
@@ -125,7 +125,6 @@ class SnapshotRestoreTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"wal", "data/wal", "data/member/wal"})
-    @Tag("slow")
     void the_log_goes_to_the_wal_dir_and_no_member_starts_without_it(String name) {
         Path wal = directory.resolve(name);
         assertThat(restore(ToolRun.etcdSnapshot("3.7", directory), "--wal-dir", wal.toString()))
@@ -167,7 +166,6 @@ class SnapshotRestoreTest {
         "true, --source-wal-dir OLD --wal-dir NEW, new",
         "false, --wal-dir NEW, new"
     })
-    @Tag("slow")
     void a_conversion_tells_the_log_of_etcd_from_the_new_one(
             boolean apart, String flags, String log) throws IOException {
         Path etcd = Fixture.directory("etcd-3.7-killed", directory.resolve("etcd"));
@@ -275,7 +273,6 @@ class SnapshotRestoreTest {
         "segments/000000000007, (any bytes",
         "bases/000000000001-0b5e7e3c-5d0f-4a53-9d55-6f1c1f1f6a10.db, (encrypted"
     })
-    @Tag("slow")
     void a_file_of_a_continuous_backup_leads_to_its_location(String name, String content)
             throws IOException {
         Path file = directory.resolve("prod").resolve(name);

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class SnapshotSaveTest {
     private static final int PART_BYTES = 1000;
 
@@ -179,7 +180,6 @@ class SnapshotSaveTest {
     }
 
     @Test
-    @Tag("slow")
     void an_object_in_s3_appears_as_a_whole_or_not_at_all() throws IOException {
         System.setProperty("aws.accessKeyId", "user");
         System.setProperty("aws.secretAccessKey", "password");

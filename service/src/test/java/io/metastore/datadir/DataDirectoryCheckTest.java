@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class DataDirectoryCheckTest {
     private static final long MEMORY_BYTES = 64 * 1024 * 1024;
 
@@ -113,7 +114,6 @@ class DataDirectoryCheckTest {
     }
 
     @Test
-    @Tag("slow")
     void a_sound_directory_is_good_and_no_byte_of_it_changes() throws IOException {
         Map<String, Long> before = checksums();
         CheckReport report = check();
@@ -178,7 +178,6 @@ class DataDirectoryCheckTest {
     }
 
     @Test
-    @Tag("slow")
     void a_snapshot_may_be_ahead_of_its_position() throws IOException {
         damage(batch -> batch.applied(5, 1));
         takeCheckpoint();

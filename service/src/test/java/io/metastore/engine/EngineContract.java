@@ -447,6 +447,7 @@ public abstract class EngineContract {
     }
 
     @Test
+    @Tag("slow")
     void readers_see_whole_batches_while_a_writer_writes() throws Exception {
         EngineThreads.readWhileWriting(engine);
     }

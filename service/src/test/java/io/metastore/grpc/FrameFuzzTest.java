@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Whatever arrives, the next client is served, and no call is left behind. */
+@Tag("slow")
 final class FrameFuzzTest {
     private static final int PATIENCE_MILLIS = 120_000;
     private static final String RANGE = "etcdserverpb.KV/Range";

@@ -16,11 +16,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Responses that wait outside the heap until the client reads them. */
+@Tag("slow")
 final class LargeResponseTest {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(120);
 

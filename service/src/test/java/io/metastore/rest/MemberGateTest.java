@@ -46,9 +46,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a member serves while it recovers, as a learner, and while the alarm CORRUPT names it. */
+@Tag("slow")
 final class MemberGateTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("a");
     private static final RangeRequest LOCAL_RANGE =

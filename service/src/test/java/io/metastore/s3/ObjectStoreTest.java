@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The SDK reads each of its variables from a system property first. The container always has an
  * identity here, which must be used only if no other is configured.
  */
+@Tag("slow")
 final class ObjectStoreTest {
     private static final String ROLE = "arn:aws:iam::123456789012:role/backup";
     private static final ObjectLocation OBJECT = new ObjectLocation("backups", "a");
@@ -212,7 +213,6 @@ final class ObjectStoreTest {
     }
 
     @Test
-    @Tag("slow")
     void a_store_that_hangs_up_during_a_body_is_asked_first_the_next_time() {
         aws.next.add(
                 exchange -> {

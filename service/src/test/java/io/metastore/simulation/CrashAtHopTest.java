@@ -17,6 +17,7 @@ import org.junit.jupiter.api.TestInfo;
  * seed stands for a hop. With a fixed seed, one such crash after it is enough.
  */
 @Tag("any-java")
+@Tag("slow")
 class CrashAtHopTest {
     private static final int HOPS = Hops.ALL.size();
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.TestInfo;
  * Members crash at every step of a repair, while clients check every response. Each seed stands for
  * a step and a crash. A fixed seed has one kind of damage, and a new one has all.
  */
+@Tag("slow")
 class RepairTest {
     private static final int CRASHES = Crash.values().length;
     private static final int SEEDS = Step.values().length * CRASHES;

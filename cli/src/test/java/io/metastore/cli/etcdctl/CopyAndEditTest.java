@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands that write files or values which they have read from one. */
+@Tag("slow")
 class CopyAndEditTest {
     private final CannedServer server = new CannedServer();
     private final EtcdctlRun etcdctl = new EtcdctlRun(server.endpoint());
@@ -66,7 +67,6 @@ class CopyAndEditTest {
     }
 
     @Test
-    @Tag("slow")
     void an_editor_that_changes_nothing_saves_nothing() {
         valueIs("hello\n");
 

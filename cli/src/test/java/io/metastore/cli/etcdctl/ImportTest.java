@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class ImportTest {
     private static final List<String> IMPORT = List.of("import");
 
@@ -147,7 +148,6 @@ final class ImportTest {
     }
 
     @Test
-    @Tag("slow")
     void transactions_fit_the_limit_of_the_member() {
         admission =
                 request ->
@@ -162,7 +162,6 @@ final class ImportTest {
     }
 
     @Test
-    @Tag("slow")
     void a_large_input_is_written_while_it_is_read() {
         assertThat(script.run(lines(17, 1 << 20) + "?", IMPORT)).isEqualTo(3);
 

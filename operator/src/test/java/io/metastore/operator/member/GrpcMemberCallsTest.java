@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections to a member that requires certificates, by its address. */
+@Tag("slow")
 final class GrpcMemberCallsTest {
     private static final int ATTEMPTS_MAX = 10;
     private static final String HOST = "demo-client.team.svc";

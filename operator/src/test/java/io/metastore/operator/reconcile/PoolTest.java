@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A pool with the clusters a, b and c, and a tenant that begins in a. Each reconciliation has a new
  * operator, which remembers nothing. The tests take the steps of the job.
  */
+@Tag("slow")
 final class PoolTest extends ReconcilerFixture {
     private static final String NAME = "shop.acme";
 

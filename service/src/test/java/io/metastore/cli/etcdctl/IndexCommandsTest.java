@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class IndexCommandsTest {
 
     private static void run(EtcdctlRun script, String... commands) {
@@ -38,7 +39,6 @@ final class IndexCommandsTest {
     }
 
     @Test
-    @Tag("slow")
     void find_uses_an_index_until_it_is_removed_and_keeps_to_the_permissions() throws Exception {
         try (var server = new SoloServer()) {
             EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();

@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that take times, with a real member. */
+@Tag("slow")
 final class TimeCommandsTest {
     @Test
     void keys_return_to_the_second_before_a_mistake() throws Exception {

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The way back, with a real member. */
+@Tag("slow")
 final class UndoTest {
     private SoloServer server;
     private EtcdctlRun script;
@@ -46,7 +47,6 @@ final class UndoTest {
     }
 
     @Test
-    @Tag("slow")
     void deletions_are_listed_first_and_a_script_needs_yes() {
         ok("del --prefix /config/");
         ok("put /config/c 3");
@@ -121,7 +121,6 @@ final class UndoTest {
     }
 
     @Test
-    @Tag("slow")
     void many_keys_come_back_and_newer_ones_can_stay() {
         IntStream.range(0, 150)
                 .forEach(i -> assertThat(script.run("put", "/config/many/" + i, "x")).isZero());
@@ -159,7 +158,6 @@ final class UndoTest {
     }
 
     @Test
-    @Tag("slow")
     void an_observer_sees_the_load_but_changes_nothing() {
         for (String command :
                 List.of(
@@ -211,7 +209,6 @@ final class UndoTest {
     }
 
     @Test
-    @Tag("slow")
     void a_user_can_name_several_members() {
         for (String command :
                 List.of(

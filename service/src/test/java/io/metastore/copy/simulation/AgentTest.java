@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The agent in virtual time, with one fault in each test. */
 @Tag("any-java")
+@Tag("slow")
 class AgentTest {
     @TempDir private Path directory;
     private Stage stage;
@@ -79,7 +80,6 @@ class AgentTest {
 
     @ParameterizedTest
     @ValueSource(longs = {30 * DAY, -30 * DAY, 60 * MINUTE})
-    @Tag("slow")
     void a_clock_that_was_wrong_costs_neither_old_nor_new_times(long ahead) throws IOException {
         start();
         stage.work(10 * SECOND);
@@ -227,7 +227,6 @@ class AgentTest {
     }
 
     @Test
-    @Tag("slow")
     void an_encrypted_location_survives_a_rule_that_deletes_old_files() throws IOException {
         stage.key =
                 BackupKey.read(
@@ -277,7 +276,6 @@ class AgentTest {
     }
 
     @Test
-    @Tag("slow")
     void a_segment_that_is_lost_while_a_new_base_is_read_back_ends_the_readiness() {
         IntStream.range(0, 8).forEach(i -> source.put("large/" + i, 500_000));
         start();

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The follower in virtual time, with one fault in each test. */
 @Tag("any-java")
+@Tag("slow")
 class FollowerTest {
     @TempDir private Path directory;
     private Stage stage;
@@ -59,7 +60,6 @@ class FollowerTest {
     }
 
     @Test
-    @Tag("slow")
     void a_slow_first_copy_outlasts_compactions_tokens_and_a_restart_of_the_source() {
         source.putAll("old/", 2000, 1000);
         source.cluster.tokenMillis = 15 * SECOND;
@@ -114,7 +114,6 @@ class FollowerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("slow")
     void a_restored_source_never_gets_into_the_standby(boolean watching) throws IOException {
         stage.followerHasBackup = true;
         stage.agent.start();
@@ -216,7 +215,6 @@ class FollowerTest {
     }
 
     @Test
-    @Tag("slow")
     void what_is_too_large_for_one_response_of_etcd_comes_in_fragments() {
         start();
         follower.kill();
@@ -228,7 +226,6 @@ class FollowerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @Tag("slow")
     void a_large_revision_waits_on_the_disk_unless_that_is_full(boolean full) {
         start();
         follower.machine.diskFull = full;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("any-java")
 @Tag("lives")
+@Tag("slow")
 class LifeTest {
     private static final long MILLIS = Long.getLong("lives.minutes", 30) * Stage.MINUTE;
     private static final int SEEDS = Integer.getInteger("lives.seeds", 4);
@@ -66,7 +67,6 @@ class LifeTest {
     }
 
     @Test
-    @Tag("slow")
     void the_same_seed_makes_the_same_life() {
         assertThat(live(3, 3 * Stage.MINUTE)).isEqualTo(live(3, 3 * Stage.MINUTE));
     }

@@ -9,9 +9,11 @@ import io.metastore.engine.EngineContract;
 import io.metastore.engine.Keyspace;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
 
 /** The same with nodes so small that the trees become deep, and a look at their shape. */
+@Tag("slow")
 class MemoryEngineDeepTreeTest extends EngineContract {
     private final MemoryEngine engine = new MemoryEngine(TreeNode.ENTRIES_MAX_LEAST, true);
 

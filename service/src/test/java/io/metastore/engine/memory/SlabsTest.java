@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class SlabsTest {
     private static final int ROWS = 4000;
     private static final int FEW_SLABS = 5 * Slabs.SLAB_BYTES;
@@ -141,7 +142,6 @@ final class SlabsTest {
     }
 
     @Test
-    @Tag("slow")
     void a_snapshot_has_every_byte_while_its_values_are_moved_deleted_and_collected() {
         fill(true);
         var done = new AtomicBoolean();

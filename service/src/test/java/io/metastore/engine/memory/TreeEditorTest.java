@@ -11,10 +11,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
 /** The shape of the tree, which the contract of engines cannot see. */
+@Tag("slow")
 class TreeEditorTest {
     private static final int ENTRIES_MAX = 8;
     private static final byte[] VALUE = {1};

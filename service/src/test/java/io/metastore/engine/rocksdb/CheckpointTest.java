@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** States travel between engines, and nothing damaged takes the place of anything. */
+@Tag("slow")
 class CheckpointTest {
     private final SnapshotFormat format = new CheckpointFormat();
     private final Rows rows = Rows.random(1, 300, 200);
@@ -45,7 +46,6 @@ class CheckpointTest {
     }
 
     @Test
-    @Tag("slow")
     void a_checkpoint_goes_into_another_engine_of_either_kind() {
         assertThat(format.isIn(snapshot)).isTrue();
         assertThat(format.open(snapshot).appliedIndex()).isEqualTo(rows.appliedIndex());
@@ -103,7 +103,6 @@ class CheckpointTest {
     }
 
     @Test
-    @Tag("slow")
     void any_damage_is_named_and_leaves_the_state() throws IOException {
         try (Engine other = open("two");
                 Engine memory = new MemoryEngine()) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A damaged file is reported with its name, or does no harm; wrong rows are never read. */
 @Tag("any-java")
+@Tag("slow")
 class DamageTest {
     private static final String DATABASE = "generation-2";
 
@@ -42,7 +43,6 @@ class DamageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".sst", "MANIFEST", "CURRENT"})
-    @Tag("slow")
     void a_missing_file_stops_the_open(String kind) throws IOException {
         for (Path file : files(kind)) {
             assertThatThrownBy(() -> readAll(damaged(file, null)))
@@ -53,7 +53,6 @@ class DamageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".sst", "MANIFEST", "CURRENT"})
-    @Tag("slow")
     void a_file_that_is_cut_off_stops_the_open(String kind) throws IOException {
         for (Path file : files(kind)) {
             byte[] bytes = Files.readAllBytes(file);

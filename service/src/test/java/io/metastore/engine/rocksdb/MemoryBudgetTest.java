@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class MemoryBudgetTest {
     private static final long SLACK_BYTES = 4L << 20;
 
@@ -30,7 +31,6 @@ class MemoryBudgetTest {
     }
 
     @Test
-    @Tag("slow")
     void a_state_larger_than_the_budget_stays_within_it(@TempDir Path directory) {
         long budget = MemoryBudget.BYTES_MIN;
         Random random = new Random(1);
@@ -79,7 +79,6 @@ class MemoryBudgetTest {
     }
 
     @Test
-    @Tag("slow")
     void a_large_budget_has_the_filters_of_metadata_on_top_and_a_small_one_within(
             @TempDir Path directory) {
         int keys = 50_000;

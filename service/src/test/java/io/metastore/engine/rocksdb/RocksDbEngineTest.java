@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -123,6 +124,7 @@ class RocksDbEngineTest extends EngineContract {
     }
 
     @Test
+    @Tag("slow")
     void readers_on_other_threads_survive_restores_and_the_close() throws Exception {
         Engine engine = open(files);
         engine.restore(Rows.random(1, 200, 50));

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Space of rows that are gone comes back. */
+@Tag("slow")
 class SpaceTest {
     private static final int ROWS = 40_000;
     private static final int ROWS_PER_BATCH = 1_000;
@@ -56,7 +57,6 @@ class SpaceTest {
     }
 
     @Test
-    @Tag("slow")
     void it_comes_back_by_itself_after_deletions_that_were_flushed() throws InterruptedException {
         fillAndMerge();
         long before = engine.sizeBytes();
@@ -93,7 +93,6 @@ class SpaceTest {
     }
 
     @Test
-    @Tag("slow")
     void the_engine_can_be_closed_and_opened_while_it_comes_back() {
         fillAndMerge();
         deleteNineOfTen();
@@ -106,7 +105,6 @@ class SpaceTest {
     }
 
     @Test
-    @Tag("slow")
     void a_few_deletions_cause_no_merge_of_the_history() throws InterruptedException {
         fillAndMerge();
         long before = engine.sizeBytes();
@@ -126,7 +124,6 @@ class SpaceTest {
     }
 
     @Test
-    @Tag("slow")
     void size_in_use_goes_down_with_deletions_before_the_space_is_back() {
         fillAndMerge();
         long before = engine.sizeInUseBytes();

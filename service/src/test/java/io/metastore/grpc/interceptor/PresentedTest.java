@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class PresentedTest {
     private static final Metadata.Key<String> FROM_GATEWAY =
             Metadata.Key.of("grpcgateway-accept", Metadata.ASCII_STRING_MARSHALLER);
@@ -59,7 +60,6 @@ final class PresentedTest {
     }
 
     @Test
-    @Tag("slow")
     void a_certificate_names_the_user_if_that_is_wanted() {
         assertThat(certificateName(new Metadata(), true)).isEqualTo("alice");
         assertThat(certificateName(new Metadata(), false)).isNull();

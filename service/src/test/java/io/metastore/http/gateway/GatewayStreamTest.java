@@ -16,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class GatewayStreamTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -154,7 +155,6 @@ final class GatewayStreamTest {
     }
 
     @Test
-    @Tag("slow")
     void service_is_told_to_wait_for_a_client_that_does_not_read() throws Exception {
         try (RawRequest snapshot = new RawRequest(http.port(), "/v3/maintenance/snapshot")) {
             snapshot.send("{}").end();

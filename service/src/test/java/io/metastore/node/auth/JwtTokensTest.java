@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class JwtTokensTest {
     private static final long TTL_MILLIS = 60_000;
 
@@ -37,7 +38,6 @@ class JwtTokensTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RS256", "PS384", "ES256", "ES512", "EdDSA", "HS256"})
-    @Tag("slow")
     void members_with_the_key_accept_a_token(String method) throws Exception {
         JwtSettings settings = settings(method);
         String token = tokens(settings).issue(fixture.state(), fixture.account("alice"));
@@ -95,7 +95,6 @@ class JwtTokensTest {
     }
 
     @Test
-    @Tag("slow")
     void a_token_with_another_method_is_refused() throws Exception {
         JwtTokens tokens = tokens(settings("RS256"));
         String token = tokens(settings("HS256")).issue(fixture.state(), fixture.account("alice"));
@@ -106,7 +105,6 @@ class JwtTokensTest {
     }
 
     @Test
-    @Tag("slow")
     void a_member_with_the_public_key_only_verifies_tokens() throws Exception {
         JwtSettings both = settings("RS256");
         JwtTokens tokens =
@@ -119,7 +117,6 @@ class JwtTokensTest {
     }
 
     @Test
-    @Tag("slow")
     void keys_must_belong_together() throws Exception {
         settings("RS256");
         settings("RS384");
@@ -137,7 +134,6 @@ class JwtTokensTest {
 
     @ParameterizedTest
     @CsvSource({"RS256, ES256", "ES256, RS256", "ES512, ES256", "EdDSA, PS256"})
-    @Tag("slow")
     void a_key_for_another_method_is_refused_at_the_start(String method, String other)
             throws Exception {
         settings(method);

@@ -22,9 +22,11 @@ import io.metastore.node.access.Origin;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients of a whole member on which authentication is on. */
+@Tag("slow")
 class SignInTest {
     private static final Origin CLIENT = new Origin("192.0.2.1:5000", "test");
     private static final Caller OPERATOR = Caller.ofMember(Runnable::run);

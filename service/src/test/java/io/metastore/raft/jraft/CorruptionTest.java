@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Damages the files of a killed member and starts it again. It must refuse to start or have every
  * entry that it acknowledged. The log is in the library's database.
  */
+@Tag("slow")
 class CorruptionTest {
     private static final int ENTRIES = 200;
     private static final int FLIPS_PER_FILE = 40;
@@ -84,7 +85,6 @@ class CorruptionTest {
     }
 
     @Test
-    @Tag("slow")
     void flipped_byte_anywhere_stops_the_start_or_loses_nothing() throws IOException {
         var random = new Random(42);
         int refused = 0;

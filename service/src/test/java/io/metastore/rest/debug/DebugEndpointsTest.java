@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 final class DebugEndpointsTest {
     private static final String ONE_SECOND = "/debug/jfr?seconds=1";
 
@@ -101,7 +102,6 @@ final class DebugEndpointsTest {
     }
 
     @Test
-    @Tag("slow")
     void a_recording_is_withheld_if_somebody_else_recorded_meanwhile() throws Exception {
         try (var own = new FlightRecording()) {
             own.start();

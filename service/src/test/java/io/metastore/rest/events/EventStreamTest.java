@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Changes as server-sent events. */
+@Tag("slow")
 final class EventStreamTest {
     private static final int WRITES = 300;
 
@@ -44,7 +45,6 @@ final class EventStreamTest {
     }
 
     @Test
-    @Tag("slow")
     void a_large_deletion_has_all_previous_values() throws Exception {
         String value = "v".repeat(1_000_000);
         for (int i = 0; i < 20; i++) {
@@ -67,7 +67,6 @@ final class EventStreamTest {
     }
 
     @Test
-    @Tag("slow")
     void a_client_that_is_cut_off_at_any_byte_sees_the_whole_history() throws Exception {
         Random random = new Random(7);
         long start = revision(REST.put("/kv/cut/start", ""));
@@ -190,7 +189,6 @@ final class EventStreamTest {
     }
 
     @Test
-    @Tag("slow")
     void a_client_far_behind_gets_everything() throws Exception {
         long start = revision(REST.put("/kv/behind/start", ""));
         String value = "x".repeat(50_000);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The description says what the program does, and its examples work. */
+@Tag("slow")
 final class OpenApiTest {
     @RegisterExtension static final RestFixture REST = new RestFixture();
 
@@ -38,7 +39,6 @@ final class OpenApiTest {
     }
 
     @Test
-    @Tag("slow")
     void each_example_works() throws Exception {
         for (Operation operation : Operation.inOrderOfExamples()) {
             Operation.Body body = operation.exampleBody();

@@ -20,10 +20,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Who may do what over HTTP, once authentication is on. */
+@Tag("slow")
 final class SessionTest {
     private static final Caller MEMBER = Caller.ofMember(Runnable::run);
     private static final String PASSWORD = "se:cret";

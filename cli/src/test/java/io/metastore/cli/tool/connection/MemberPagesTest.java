@@ -33,10 +33,12 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pages of a member that requires client certificates. */
+@Tag("slow")
 final class MemberPagesTest {
     private static final Duration DAY = Duration.ofDays(1);
 
