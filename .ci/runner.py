@@ -21,6 +21,7 @@ BUILD = "build"
 LANES = 2
 """How many tiers run at once if their first line ends with "# shares". All others have the machine for themselves."""
 
+CLEANING_SECONDS = 30
 PR_SET_CHILD_SUBREAPER = 36
 
 
@@ -81,12 +82,16 @@ def supervise(script: Path, tier: Tier, passed: list[str]) -> int:
     """Runs a tier below this process, which adopts all that the tier starts: so their CPU time counts, and none stays."""
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     variables = {"CI_TIER": tier.name, "CI_PASSED": " ".join(passed)}
+    # The runner ends a tier with SIGTERM to its group. The traps of its scripts get the time to remove mounts and files.
+    signal.signal(signal.SIGTERM, lambda *_: None)
     shell = subprocess.Popen(["bash", script], env=os.environ | variables, stdin=subprocess.DEVNULL)
-    # The traps of a tier's scripts remove mounts and files. They get the time for it.
-    signal.signal(signal.SIGINT, signal.SIG_IGN)
-    signal.signal(signal.SIGTERM, lambda *_: os.killpg(0, signal.SIGINT))
     while (ended := os.wait())[0] != shell.pid:
         pass
+    deadline = time.monotonic() + (CLEANING_SECONDS if os.WIFSIGNALED(ended[1]) else 0)
+    with contextlib.suppress(ChildProcessError):
+        while time.monotonic() < deadline:
+            os.waitpid(-1, os.WNOHANG)
+            time.sleep(0.05)
     while left := children():
         for pid in left:
             os.kill(pid, signal.SIGKILL)
@@ -152,7 +157,7 @@ class Run:
 
     def interrupt(self) -> None:
         for pid in self.running:
-            os.kill(pid, signal.SIGTERM)
+            os.killpg(pid, signal.SIGTERM)
         self.finish()
 
     def report(self, wanted: list[Tier]) -> bool:

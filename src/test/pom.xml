@@ -80,8 +80,8 @@
     <e2e.products>metastore</e2e.products>
     <!-- How many scenarios with clusters of their own run side by side. -->
     <e2e.parallel>3</e2e.parallel>
-    <!-- A plain build has only scenarios on shared clusters, and runs them in a fixed order. -->
-    <e2e.side-by-side>false</e2e.side-by-side>
+    <!-- Whether tags, names or a profile select scenarios. A plain build runs its own in a fixed order, on one cluster. -->
+    <e2e.selected>false</e2e.selected>
     <!-- How much slower than a quiet machine this one may be. -->
     <e2e.patience>4</e2e.patience>
     <!-- Tags of scenarios that need more than a JDK; a profile puts a tag that nothing has there. -->
@@ -130,6 +130,7 @@
           <systemPropertyVariables>
             <e2e.products>${e2e.products}</e2e.products>
             <e2e.storage>${e2e.storage}</e2e.storage>
+            <e2e.selected>${e2e.selected}</e2e.selected>
             <e2e.seed>${e2e.seed}</e2e.seed>
             <e2e.rounds>${e2e.rounds}</e2e.rounds>
             <e2e.leases>${e2e.leases}</e2e.leases>
@@ -143,7 +144,7 @@
           <excludedGroups>${e2e.without}</excludedGroups>
           <properties>
             <configurationParameters>
-              junit.jupiter.execution.parallel.enabled = ${e2e.side-by-side}
+              junit.jupiter.execution.parallel.enabled = ${e2e.selected}
               junit.jupiter.execution.parallel.mode.default = concurrent
               junit.jupiter.testclass.order.default = io.metastore.tests.junit.LongestFirst
               junit.jupiter.execution.parallel.config.strategy = fixed
@@ -179,7 +180,7 @@
       </activation>
       <properties>
         <e2e.without>none</e2e.without>
-        <e2e.side-by-side>true</e2e.side-by-side>
+        <e2e.selected>true</e2e.selected>
       </properties>
     </profile>
     <profile>
@@ -192,7 +193,7 @@
       </activation>
       <properties>
         <e2e.without>none</e2e.without>
-        <e2e.side-by-side>true</e2e.side-by-side>
+        <e2e.selected>true</e2e.selected>
       </properties>
     </profile>
     <profile>
@@ -234,7 +235,7 @@
       <!-- A full run has them, too. The parent's profile of this name has the amounts. -->
       <id>full</id>
       <properties>
-        <e2e.side-by-side>true</e2e.side-by-side>
+        <e2e.selected>true</e2e.selected>
         <e2e.without.long>none</e2e.without.long>
         <e2e.without.operations>none</e2e.without.operations>
       </properties>

@@ -83,7 +83,7 @@ class RunnerTest(unittest.TestCase):
         self.assertFalse(Path("/proc", (self.home / "pid").read_text().strip()).exists())
 
     def test_an_interrupted_run_fails_and_lets_the_tier_clean_up(self) -> None:
-        self.write(build="trap 'touch clean' EXIT; touch begun; for i in {1..6000}; do sleep 0.1; done", last="")
+        self.write(build="""bash -c 'trap "sleep 0.5; touch clean" EXIT; touch begun; for i in {1..6000}; do sleep 0.1; done'; true""", last="")
         process = self.start()
         while not (self.home / "begun").exists():
             time.sleep(0.01)

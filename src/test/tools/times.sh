@@ -10,10 +10,10 @@ tier=${1:-verify} count=${2:-25}
 
 slowest() {
     find . -path "*/target/$2/$tier/TEST-*.xml" -exec grep -h '<testsuite ' {} + |
-        sed -n 's/.* name="\([^"]*\)" time="\([0-9.,]*\)" tests="\([0-9]*\)".*/\2 \1 \3/p' | tr -d , | sort -rn |
+        sed -n 's/.* name="\([^"]*\)" time="\([0-9.,]*\)".*/\2 \1/p' | tr -d , | sort -rn |
         awk -v kind="$1" -v count="$count" '
-            { sum += $1; tests += $3; sub(/.*\./, "", $2); if (NR <= count) lines = lines sprintf("%8.1f  %s\n", $1, $2) }
-            END { if (NR) printf "\n seconds  %s: %d tests in %d classes, %d s together\n%s", kind, tests, NR, sum, lines }'
+            { sum += $1; sub(/.*\./, "", $2); if (NR <= count) lines = lines sprintf("%8.1f  %s\n", $1, $2) }
+            END { if (NR) printf "\n seconds  %s: %d classes, %d s together\n%s", kind, NR, sum, lines }'
 }
 
 slowest unit surefire-reports

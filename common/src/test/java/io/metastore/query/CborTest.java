@@ -8,11 +8,13 @@ import io.metastore.kubernetes.KubernetesValues;
 import io.metastore.query.Query.Gap;
 import io.metastore.query.Query.Verdict;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Custom resources in CBOR, where Kubernetes writes names and texts as bytes. */
+@Tag("slow")
 final class CborTest {
     private static final ByteString WIDGET =
             ByteString.fromHex(

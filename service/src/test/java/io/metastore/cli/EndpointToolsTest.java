@@ -11,11 +11,13 @@ import io.metastore.grpc.SoloServer;
 import io.metastore.level.Level;
 import io.metastore.level.ThisProgram;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The expected texts are what etcdctl 3.7.3 printed of the same answers. */
+@Tag("slow")
 class EndpointToolsTest {
     private static final String NOBODY = "http://127.0.0.1:1";
 

@@ -12,11 +12,13 @@ import io.metastore.api.etcdserverpb.MemberRemoveRequest;
 import io.metastore.api.etcdserverpb.MemberUpdateRequest;
 import io.metastore.cli.tool.ExitCode;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The expected texts are what etcdctl 3.7.3 printed of the same answers. */
+@Tag("slow")
 class MemberToolsTest {
     private final ToolRun tool = new ToolRun();
     private final FakeMember member = new FakeMember();

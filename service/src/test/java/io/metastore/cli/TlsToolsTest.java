@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tools at a member that requires client certificates. */
+@Tag("slow")
 final class TlsToolsTest {
     private static final Duration DAY = Duration.ofDays(1);
 

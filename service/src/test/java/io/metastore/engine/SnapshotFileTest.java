@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class SnapshotFileTest {
     private static final int BLOCK_HEADER_BYTES = 8;
 
@@ -75,7 +76,6 @@ class SnapshotFileTest {
     }
 
     @Test
-    @Tag("slow")
     void a_flipped_bit_anywhere_is_refused() throws IOException {
         byte[] whole = smallFile();
         for (int position = 0; position < whole.length; position++) {

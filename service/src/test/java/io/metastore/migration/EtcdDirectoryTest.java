@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class EtcdDirectoryTest {
     private static final String KILLED = "etcd-3.6-killed";
 
@@ -70,7 +71,6 @@ class EtcdDirectoryTest {
                 "etcd-3.7-killed",
                 "etcd-3.7-stopped"
             })
-    @Tag("slow")
     void holds_what_the_same_etcd_makes_of_it(String name) {
         Engine engine = loaded(Fixture.directory(name, root));
 

@@ -29,10 +29,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** RocksDB stores large values once if the level allows it, and nobody sees a difference. */
+@Tag("slow")
 final class SharedValuesTest {
     private static final int VALUE_BYTES = 2_000;
     private static final long MEMORY_BYTES = 64 << 20;

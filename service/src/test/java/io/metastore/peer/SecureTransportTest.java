@@ -49,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that show each other certificates. */
+@Tag("slow")
 final class SecureTransportTest {
     private static final Duration DAY = Duration.ofDays(1);
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three whole members in virtual time, with the priorities 0, 1 and 2. */
+@Tag("slow")
 final class LeaderPriorityTest {
     private final Scheduler scheduler = new Scheduler(1);
     private final Cluster cluster = new Cluster(scheduler, 3, new SplittableRandom(1), Bugs.none());
@@ -46,7 +47,6 @@ final class LeaderPriorityTest {
     }
 
     @Test
-    @Tag("slow")
     void a_member_that_fails_again_and_again_causes_no_series_of_transfers() {
         for (int round = 0; round < 6; round++) {
             preferred.crash();
@@ -61,7 +61,6 @@ final class LeaderPriorityTest {
     }
 
     @Test
-    @Tag("slow")
     void a_leader_that_a_client_has_chosen_stays_although_the_previous_one_restarts() {
         SimulatedMember chosen = cluster.members().get(0);
         preferred.handOver(chosen.id());

@@ -17,8 +17,12 @@ final class Gate {
     private static final Setup ROCKSDB_X1 = new Setup(Product.METASTORE, Storage.ROCKSDB, 1);
     private static final Setup MIXED_X3 = new Setup(Product.METASTORE, Storage.MIXED, 3);
 
-    /** Both engines, a single member, and three members with different engines. */
-    private static final List<Setup> USUAL = List.of(MEMORY_X1, MIXED_X3);
+    /**
+     * Both engines, a single member, and three members with different engines. A plain build starts
+     * only the three.
+     */
+    private static final List<Setup> USUAL =
+            Boolean.getBoolean("e2e.selected") ? List.of(MEMORY_X1, MIXED_X3) : List.of(MIXED_X3);
 
     /** Scenarios that start many members, with the clusters that find most problems. */
     private static final Map<String, List<Setup>> CHOSEN =

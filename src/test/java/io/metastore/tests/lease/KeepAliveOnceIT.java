@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnCluster(members = 1, storages = Storage.MEMORY)
 @Tag("tenant-long")
+@Tag("real-time")
 final class KeepAliveOnceIT {
     private static final int TIMES = 300;
     private static final long TTL_SECONDS = 60;

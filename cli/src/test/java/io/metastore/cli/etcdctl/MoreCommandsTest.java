@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What other commands can do here and not in etcdctl. */
+@Tag("slow")
 class MoreCommandsTest {
     private final CannedServer server = new CannedServer();
     private final EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands go on with another member when theirs fails. The first is chosen by chance. */
+@Tag("slow")
 final class NextMemberTest {
     private final AtomicInteger calls = new AtomicInteger();
     private final List<String> served = new CopyOnWriteArrayList<>();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Searches with conditions, on a real member and on a server that cannot search. */
+@Tag("slow")
 final class FindCommandTest {
     private static final Map<String, String> VALUES =
             new TreeMap<>(
@@ -37,7 +38,6 @@ final class FindCommandTest {
     }
 
     @Test
-    @Tag("slow")
     void a_member_checks_the_conditions() throws Exception {
         try (var server = new SoloServer()) {
             EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();

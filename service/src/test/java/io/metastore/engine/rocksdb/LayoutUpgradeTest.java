@@ -26,6 +26,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
 /** A state in an earlier layout is opened, with nothing lost; one in a later layout is refused. */
+@Tag("slow")
 class LayoutUpgradeTest {
     private static final int KEYS = 5_000;
     private static final int APPLIED = 42;
@@ -33,7 +34,6 @@ class LayoutUpgradeTest {
     @TempDir private Path directory;
 
     @Test
-    @Tag("slow")
     void the_first_layout_gets_its_summaries() throws Exception {
         write(1);
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The RocksDB engine keeps what every engine promises, keeps it on disk, and frees no memory. */
 @SeedSource.Count(15) // Each makes and closes a database.
+@Tag("slow")
 class RocksDbEngineTest extends EngineContract {
     @TempDir Path files;
 
@@ -124,7 +125,6 @@ class RocksDbEngineTest extends EngineContract {
     }
 
     @Test
-    @Tag("slow")
     void readers_on_other_threads_survive_restores_and_the_close() throws Exception {
         Engine engine = open(files);
         engine.restore(Rows.random(1, 200, 50));

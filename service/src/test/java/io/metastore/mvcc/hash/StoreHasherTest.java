@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
 @Tag("any-java")
+@Tag("slow")
 final class StoreHasherTest {
     private final StoreFixture fixture = new StoreFixture();
     private final StoreHasher hasher = fixture.store.hasher();

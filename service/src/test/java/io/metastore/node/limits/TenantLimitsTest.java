@@ -36,12 +36,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The limits of a tenant at a whole member, in virtual time. */
+@Tag("slow")
 class TenantLimitsTest {
     private static final Caller UNLIMITED = Caller.ofMember(Runnable::run);
 

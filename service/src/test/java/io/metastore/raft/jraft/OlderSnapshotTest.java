@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The library removes a snapshot when it has a newer one. A kill may leave part of it behind. */
+@Tag("slow")
 class OlderSnapshotTest {
     private static final int ENTRIES = 30;
 

@@ -7,10 +7,12 @@ import io.metastore.rest.RestFixture;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Users and roles over HTTP, while authentication is off. */
+@Tag("slow")
 final class AccessEndpointsTest {
     private static final String USERS = "/api/v1/users";
     private static final String ROLES = "/api/v1/roles";

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Looking back, and going back. */
+@Tag("slow")
 final class BrowseEndpointsTest {
     @RegisterExtension static final RestFixture REST = new RestFixture();
 

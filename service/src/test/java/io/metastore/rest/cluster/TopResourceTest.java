@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("slow")
 final class TopResourceTest {
     @RegisterExtension static final RestFixture REST = new RestFixture();
 
@@ -104,7 +105,6 @@ final class TopResourceTest {
     }
 
     @Test
-    @Tag("slow")
     void only_root_may_ask() throws Exception {
         for (String user : List.of("root", "alice")) {
             String body = "{\"name\":\"%s\",\"password\":\"secret\"}".formatted(user);

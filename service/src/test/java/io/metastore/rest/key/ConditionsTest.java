@@ -7,10 +7,12 @@ import io.metastore.api.etcdserverpb.LeaseLeasesRequest;
 import io.metastore.node.access.Caller;
 import io.metastore.rest.RestFixture;
 import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Writes that depend on the present state, and what becomes of leases. */
+@Tag("slow")
 final class ConditionsTest {
     @RegisterExtension static final RestFixture REST = new RestFixture();
 

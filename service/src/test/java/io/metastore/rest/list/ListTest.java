@@ -9,10 +9,12 @@ import io.metastore.rest.RestFixture;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Pages, lines and the deletion of ranges. */
+@Tag("slow")
 final class ListTest {
     @RegisterExtension static final RestFixture REST = new RestFixture();
 

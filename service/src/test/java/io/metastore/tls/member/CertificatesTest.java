@@ -32,10 +32,12 @@ import javax.net.ssl.SSLEngine;
 import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Certificates as they are used: in handshakes, and while files change. */
+@Tag("slow")
 final class CertificatesTest {
     private static final Duration DAY = Duration.ofDays(1);
     private static final CertificateProfile MEMBER =
