@@ -62,24 +62,24 @@ plugin=org.apache.maven.plugins:maven
 # built_tests REPORTS MAVEN_ARGUMENT...: runs tests as they are compiled and packaged, and changes nothing that another tier
 # uses; the goal jar only tells Maven where the modules are. Fails if no test has left a report, which Maven lets pass.
 built_tests() {
-  local reports=$1/$tier status=0
-  find . -path "$reports/*" -delete
-  ./mvnw -B -ntp "$plugin-jar-plugin:jar" -Djar.skipIfEmpty "-Dtests.tier=$tier" "${@:2}" || status=$?
+  local kind=$1 log=target/ci/$tier.maven.log
+  mkdir -p target/ci
+  rm -rf {*,*/*}/target/"$kind/$tier"
+  # A module that fails must not keep those that depend on it from being tested.
+  ./mvnw -B -ntp --fail-never "$plugin-jar-plugin:jar" -Djar.skipIfEmpty "-Dtests.tier=$tier" "${@:2}" | tee "$log"
   src/test/tools/times.sh "$tier" 10
-  find . -path "$reports/TEST-*.xml" -exec grep -l '<testcase ' {} + | grep . >/dev/null || { echo "no test has run" >&2; return 1; }
-  return "$status"
+  grep -qs '<testcase ' {*,*/*}/target/"$kind/$tier"/TEST-*.xml || { echo "no test has run" >&2; return 1; }
+  grep -qx '\[INFO\] BUILD SUCCESS' "$log"
 }
 
 # by_tags MODULE TAGS [MAVEN_OPTION...]
-by_tags() {
-  built_tests "./$1/target/failsafe-reports" "$plugin-failsafe-plugin:"{integration-test,verify} -pl "$1" -am "-De2e.tags=$2" "${@:3}"
-}
+by_tags() { built_tests failsafe-reports "$plugin-failsafe-plugin:"{integration-test,verify} -pl "$1" -am "-De2e.tags=$2" "${@:3}"; }
 
 # The next four run the tests that have one of TAGS, which commas separate; none() stands for those without a tag.
 # src/test/checks/orphans.py reads their calls, so TAGS is never a variable.
 
 # unit_tests TAGS [MAVEN_OPTION...]
-unit_tests() { built_tests './*/target/surefire-reports' "$plugin-surefire-plugin:test" --fail-at-end "-Dgroups=$1" "${@:2}"; }
+unit_tests() { built_tests surefire-reports "$plugin-surefire-plugin:test" "-Dgroups=$1" "${@:2}"; }
 
 # wiring_tests TAGS
 wiring_tests() { by_tags service "$1" -Dservice.skipITs=false; }
@@ -94,6 +94,13 @@ operator_tests() {
   etcd=$(tool etcd)
   minio=$(tool minio)
   by_tags operator "$@" -Pkubernetes "-Dkube.programs=$programs" "-Detcd.binary=$etcd/etcd" "-Dminio.program=$minio/minio"
+}
+
+# random_faults SEED
+random_faults() {
+  local directory
+  directory=$(tool own linearizability) || return
+  end_to_end seeded "-De2e.seed=$1" "-De2e.checker=$directory/linearizability" -De2e.seconds=60
 }
 
 # go_tests MODULE...

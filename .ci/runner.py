@@ -21,7 +21,9 @@ BUILD = "build"
 LANES = 2
 """How many tiers run at once if their first line ends with "# shares". All others have the machine for themselves."""
 
+USUAL_MINUTES = 10
 CLEANING_SECONDS = 30
+PR_SET_PDEATHSIG = 1
 PR_SET_CHILD_SUBREAPER = 36
 
 
@@ -30,6 +32,7 @@ class Tier:
     name: str
     description: str
     shares: bool
+    expected_seconds: float
 
 
 @dataclasses.dataclass(frozen=True)
@@ -40,15 +43,15 @@ class Result:
 
 
 def read_tiers(script: Path) -> list[Tier]:
-    found = re.findall(r"(?m)^# (.*)\ntier_([\w-]+)\(\) \{( # shares)?$", script.read_text())
+    found = re.findall(r"(?m)^# (.*)\ntier_([\w-]+)\(\) \{(?: # (shares)| # (\d+) minutes)?$", script.read_text())
     defined = re.findall(r"(?m)^tier_([\w-]+)", script.read_text())
-    if unread := set(defined) - {name for _, name, _ in found}:
+    if unread := set(defined) - {name for _, name, _, _ in found}:
         sys.exit(f"{script}: write a comment and then \"tier_NAME() {{\" for {', '.join(sorted(unread))}")
-    return [Tier(name, description, bool(shares)) for description, name, shares in found]
+    return [Tier(name, description, bool(shares), 60 * int(minutes or USUAL_MINUTES)) for description, name, shares, minutes in found]
 
 
 class History:
-    """When each tier last passed on this machine, and how long that took. It outlasts a checkout."""
+    """When each tier last ran on this machine, and how long that took. It outlasts a checkout."""
 
     def __init__(self, script: Path) -> None:
         cache = Path(os.environ.get("METASTORE_TOOLS") or Path.home() / ".cache/metastore")
@@ -70,23 +73,35 @@ class History:
         unfinished.replace(self.file)
 
 
-def longest_waiting(tiers: list[Tier], passed: dict[str, tuple[float, float]], left: Callable[[], float]) -> Iterator[Tier]:
+def longest_waiting(tiers: list[Tier], ran: dict[str, tuple[float, float]], left: Callable[[], float]) -> Iterator[Tier]:
     """Those that fit into the time that is left. The first one always runs, or a long tier would wait for ever."""
-    for place, tier in enumerate(sorted(tiers, key=lambda one: passed.get(one.name, (0, 0))[0])):
-        took = passed.get(tier.name, (0, 0))[1]
-        if place == 0 or took < left():
+    last = {tier: ran.get(tier.name, (0, tier.expected_seconds)) for tier in tiers}
+    for place, tier in enumerate(sorted(tiers, key=lambda one: last[one][0])):
+        if place == 0 or last[tier][1] < left():
             yield tier
 
 
 def supervise(script: Path, tier: Tier, passed: list[str]) -> int:
     """Runs a tier below this process, which adopts all that the tier starts: so their CPU time counts, and none stays."""
+    minutes_max = float(os.environ["CI_MINUTES_MAX"])
+
+    def end(number: int, _: object) -> None:
+        if number == signal.SIGALRM:
+            print(f"{tier.name} has not ended within {minutes_max:g} minutes; CI_MINUTES_MAX sets this limit", flush=True)
+        signal.signal(signal.SIGTERM, signal.SIG_IGN)
+        os.killpg(0, signal.SIGTERM)
+
+    signal.signal(signal.SIGTERM, end)
+    signal.signal(signal.SIGALRM, end)
+    signal.setitimer(signal.ITIMER_REAL, 60 * minutes_max)
+    # Also if the runner is killed.
+    ctypes.CDLL(None).prctl(PR_SET_PDEATHSIG, signal.SIGTERM, 0, 0, 0)
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     variables = {"CI_TIER": tier.name, "CI_PASSED": " ".join(passed)}
-    # The runner ends a tier with SIGTERM to its group. The traps of its scripts get the time to remove mounts and files.
-    signal.signal(signal.SIGTERM, lambda *_: None)
     shell = subprocess.Popen(["bash", script], env=os.environ | variables, stdin=subprocess.DEVNULL)
     while (ended := os.wait())[0] != shell.pid:
         pass
+    # The traps of its scripts get the time to remove mounts and files.
     deadline = time.monotonic() + (CLEANING_SECONDS if os.WIFSIGNALED(ended[1]) else 0)
     with contextlib.suppress(ChildProcessError):
         while time.monotonic() < deadline:
@@ -115,6 +130,7 @@ class Run:
         self.script, self.history, self.began = script, History(script), time.monotonic()
         self.running: dict[int, tuple[Tier, float, Path | None]] = {}
         self.results: dict[str, Result] = {}
+        self.interrupted = False
 
     def elapsed(self) -> float:
         return time.monotonic() - self.began
@@ -152,12 +168,14 @@ class Run:
             print(f"\n== the output of {tier.name}\n{log.read_text(errors='replace')}", end="")
         print(f"== {tier.name} {'passed' if result.passed else 'FAILED'} in {result.seconds:.0f} s, "
               f"with {result.cpu_seconds:.0f} s of CPU time", flush=True)
-        if result.passed:
-            self.history.add(tier.name, result.seconds)
+        if not self.interrupted:
+            # A failure may have come early.
+            self.history.add(tier.name, result.seconds if result.passed else max(result.seconds, tier.expected_seconds))
 
     def interrupt(self) -> None:
+        self.interrupted = True
         for pid in self.running:
-            os.killpg(pid, signal.SIGTERM)
+            os.kill(pid, signal.SIGTERM)
         self.finish()
 
     def report(self, wanted: list[Tier]) -> bool:
@@ -193,7 +211,7 @@ def parse(script: Path, tiers: list[Tier], arguments: list[str]) -> argparse.Nam
     parser.add_argument("--list", action="store_true", help="print the tiers")
     parser.add_argument("--built", action="store_true", help=f"leave out the tier {BUILD}, because the sources have not changed since it ran")
     parser.add_argument("--for", dest="seconds", type=seconds, metavar="DURATION",
-                        help="run the tiers that have not passed on this machine for the longest time, for about as long, such as 30m")
+                        help="run the tiers that have not run on this machine for the longest time, for about as long, such as 30m")
     options = parser.parse_intermixed_args(arguments)
     if unknown := set(options.tiers) - {tier.name for tier in tiers}:
         parser.error(f"there is no tier {', '.join(sorted(unknown))}. These exist:\n{listing(tiers)}")

@@ -17,8 +17,8 @@
     <jib.skip>false</jib.skip>
     <!-- The tests that need a Kubernetes run with the profile kubernetes. -->
     <operator.skipITs>true</operator.skipITs>
-    <!-- Those without a tag; -De2e.tags selects others. -->
-    <e2e.tags>none()</e2e.tags>
+    <!-- All of OperatorIT; -De2e.tags selects others. -->
+    <e2e.tags>none(),first-steps</e2e.tags>
     <kube.programs />
     <etcd.binary />
     <quarkus-operator-sdk.version>7.7.3</quarkus-operator-sdk.version>

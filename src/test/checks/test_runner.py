@@ -17,7 +17,7 @@ class RunnerTest(unittest.TestCase):
     def setUp(self) -> None:
         directory = tempfile.TemporaryDirectory()
         self.addCleanup(directory.cleanup)
-        self.home = Path(directory.name)
+        self.home, self.minutes = Path(directory.name), "5"
 
     def write(self, shared: tuple[str, ...] = (), **tiers: str) -> None:
         functions = "".join(f"# About {name}.\ntier_{name}() {{{' # shares' * (name in shared)}\necho {name} >>ran\n{body}\n}}\n"
@@ -27,7 +27,7 @@ class RunnerTest(unittest.TestCase):
     def start(self, *arguments: str) -> subprocess.Popen[str]:
         (self.home / "ran").write_text("")
         return subprocess.Popen([sys.executable, RUNNER, "gate", *arguments], cwd=self.home, text=True, stdout=subprocess.PIPE,
-                                stderr=subprocess.STDOUT, env=os.environ | {"METASTORE_TOOLS": str(self.home)})
+                                stderr=subprocess.STDOUT, env=os.environ | {"METASTORE_TOOLS": str(self.home), "CI_MINUTES_MAX": self.minutes})
 
     def gate(self, *arguments: str, status: int = 0) -> list[str]:
         """Returns the tiers that have run."""
@@ -36,7 +36,7 @@ class RunnerTest(unittest.TestCase):
         self.assertEqual(process.returncode, status, self.output)
         return (self.home / "ran").read_text().split()
 
-    def passed(self, **tiers: tuple[int, int]) -> None:
+    def ran(self, **tiers: tuple[int, int]) -> None:
         (self.home / "ci-gate.json").write_text(json.dumps(tiers))
 
     def test_a_failure_ends_its_tier_and_hides_no_other(self) -> None:
@@ -94,15 +94,30 @@ class RunnerTest(unittest.TestCase):
 
     def test_a_limited_run_takes_what_has_waited_longest_and_fits(self) -> None:
         self.write(build="", recent="", old="", hour="", never="")
-        self.passed(recent=(3, 60), hour=(1, 3600), old=(2, 60))
+        self.ran(recent=(3, 60), hour=(1, 3600), old=(2, 60))
         self.assertEqual(self.gate("--for", "30m"), ["build", "never", "old", "recent"])
         self.assertIn("left for another time: hour", self.output)
         self.assertEqual(self.gate("--for", "30m")[:2], ["build", "hour"])
 
-    def test_a_tier_that_has_failed_comes_first_again(self) -> None:
-        self.write(build="", good="", bad="false")
-        self.gate(status=1)
-        self.assertEqual(self.gate("--for", "1h", "--built", status=1), ["bad", "good"])
+    def test_a_tier_that_fails_does_not_keep_others_waiting(self) -> None:
+        self.write(build="", bad="false", good="")
+        self.assertEqual(self.gate("--for", "1m", "--built", status=1), ["bad"])
+        self.assertEqual(self.gate("--for", "1m", "--built"), ["good"])
+
+    def test_a_tier_that_hangs_fails(self) -> None:
+        self.write(hanging="sleep 600", build="")
+        self.minutes = "0.01"
+        self.gate("hanging", status=1)
+        self.assertIn("hanging has not ended within 0.01 minutes", self.output)
+
+    def test_the_tiers_of_a_killed_runner_end(self) -> None:
+        self.write(build="touch begun; sleep 600", last="")
+        process = self.start()
+        while not (self.home / "begun").exists():
+            time.sleep(0.01)
+        process.kill()
+        # Its output ends only with the last process that has it.
+        self.assertNotIn("passed", process.communicate(timeout=120)[0])
 
 
 if __name__ == "__main__":

@@ -54,7 +54,7 @@ compile() {
     [[ -s $work/$1 ]] || return 0
     local options
     mapfile -t options < <(sed 's/^/-J/' .mvn/jvm.config)
-    javac "${options[@]}" -encoding UTF-8 -proc:none -implicit:none -Xmaxwarns 1000 -XDcompilePolicy=simple \
+    javac "${options[@]}" -encoding UTF-8 -proc:none -implicit:none -Xmaxwarns 1000 -XDcompilePolicy=simple -XDignore.symbol.file \
         --should-stop=ifError=FLOW --should-stop=ifNoError=FLOW -XDaddTypeAnnotationsToSymbol=true -processorpath "$(<"$plugins")" \
         "-Xplugin:ErrorProne $(printf -- '-Xep:%s:ERROR ' "${java_errors[@]}")$2" -d "$work/$1.classes" "@$work/class-path" "@$work/$1" \
         2>&1 | sed '/^Note: /d' | (! grep '')
@@ -64,7 +64,8 @@ check_java() {
     # Microbenchmarks are compiled only in a profile of their own.
     new_files '[.]java$' "$tests|/src/jmh/" >"$work/source"
     new_files "$tests.*[.]java$" >"$work/tests"
-    git ls-files | grep -E '(^|/)src/(main|test|fixtures)/java/.*[.]java$' | grep -vxFf "$work/new" >"$work/older"
+    git ls-files | grep -E '(^|/)src/(main|test|fixtures)/java/.*[.]java$' | grep -vxFf "$work/new" |
+        grep -vx 'service/src/test/.*/rocksdb/package-info.java' >"$work/older" # The sources have that package, too.
 
     plugins=$cache/plugins-$({ cat "$here/checkers.xml"; grep '<error-prone.version>' pom.xml; } | git hash-object --stdin)
     [[ -s $plugins && -f $(cut -d : -f 1 "$plugins") ]] ||
@@ -125,7 +126,7 @@ check_shell() {
     if ! command -v shellcheck >/dev/null; then
         [[ $(id -u) == 0 ]] || { echo "the linters need shellcheck" >&2; return 1; }
         retry apt-get -qq update
-        retry apt-get -qq install -y shellcheck >/dev/null
+        retry apt-get -qq -o DPkg::Lock::Timeout=300 install -y shellcheck >/dev/null
     fi
     scripts sh '(ba|da)?sh' | xargs -r shellcheck --external-sources --source-path=SCRIPTDIR
 }

@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../../.."
 tier=${1:-verify} count=${2:-25}
 
 slowest() {
-    find . -path "*/target/$2/$tier/TEST-*.xml" -exec grep -h '<testsuite ' {} + |
+    grep -hs '<testsuite ' ./*/target/"$2/$tier"/TEST-*.xml ./*/*/target/"$2/$tier"/TEST-*.xml |
         sed -n 's/.* name="\([^"]*\)" time="\([0-9.,]*\)".*/\2 \1/p' | tr -d , | sort -rn |
         awk -v kind="$1" -v count="$count" '
             { sum += $1; sub(/.*\./, "", $2); if (NR <= count) lines = lines sprintf("%8.1f  %s\n", $1, $2) }

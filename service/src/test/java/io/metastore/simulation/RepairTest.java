@@ -29,8 +29,8 @@ class RepairTest {
 
     private static void repair(long seed) {
         int index = (int) (seed % SEEDS);
-        Step step = Step.values()[index / CRASHES];
-        Crash crash = Crash.values()[index % CRASHES];
+        Step step = List.of(Step.values()).get(index / CRASHES);
+        Crash crash = List.of(Crash.values()).get(index % CRASHES);
         Damage[] all = Damage.values();
         List<Damage> damages = seed < SEEDS ? List.of(all[index % all.length]) : List.of(all);
         for (Damage damage : damages) {

@@ -28,7 +28,7 @@ final class PlaceRulesTest {
 
     private static StandbyState promoted(Mode mode) {
         StandbyState.Builder state = mode(mode);
-        return state.setPromotion(state.getPromotion()).build();
+        return state.setPromotion(StandbyState.getDefaultInstance().getPromotion()).build();
     }
 
     private static TenantRecord acme(TenantPlace place, int generation) {

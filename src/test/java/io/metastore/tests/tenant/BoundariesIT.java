@@ -69,7 +69,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two tenants with certificates use the same names and IDs, and notice nothing of each other. */
 @OnCluster(members = 1, storages = Storage.ROCKSDB, products = Product.METASTORE)
-@Tag("operations")
+@Tag("real-time")
 final class BoundariesIT {
     private static final Duration MAX = Duration.ofSeconds(15);
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
  * added to a list here.
  */
 @OnCluster(members = 1, storages = Storage.MEMORY, products = Product.METASTORE)
-@Tag("operations")
+@Tag("real-time")
 final class IsolationIT {
     private static final String ALPHA = "alpha";
 

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -126,6 +127,7 @@ final class OperatorIT {
 
     @Test
     @Order(1)
+    @Tag("first-steps")
     void every_overlay_is_valid() throws Exception {
         for (String overlay : List.of("cluster-wide", "one-namespace", "monitoring", "samples")) {
             assertThat(lab.applyOverlay(overlay, "--dry-run=server"))
@@ -137,6 +139,7 @@ final class OperatorIT {
 
     @Test
     @Order(2)
+    @Tag("first-steps")
     void a_cluster_of_one_comes_up() throws Exception {
         assertThat(lab.applyFile("demo-cluster.yaml")).contains("serverside-applied");
 
@@ -201,6 +204,7 @@ final class OperatorIT {
 
     @Test
     @Order(3)
+    @Tag("first-steps")
     void wrong_specifications_are_refused_with_the_reason() throws Exception {
         assertThat(lab.patch(NAME, "{\"replicas\":2}")).contains("replicas must be 1, 3, 5 or 7");
         assertThat(lab.patch(NAME, "{\"replicas\":9}")).contains("less than or equal to 7");
@@ -234,6 +238,7 @@ final class OperatorIT {
 
     @Test
     @Order(4)
+    @Tag("first-steps")
     void it_grows_to_three_and_is_saved_by_schedule() throws Exception {
         lab.applyFile("backups-claim.yaml");
         lab.applyFile("backups-that-fail.yaml");
