@@ -83,7 +83,7 @@ final class DivergenceIT {
 
     /** A single test, because starting the members takes most of the time. */
     @Test
-    @Tag("real-time")
+    @Tag("operations")
     void every_comparison_blames_the_member_and_writes_stop() {
         Cluster cluster = written();
         Member wrong = changed(cluster);

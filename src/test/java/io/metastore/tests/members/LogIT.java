@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * single test, because starting the members takes most of the time.
  */
 @OnCluster(members = 3, storages = Storage.MEMORY, products = Product.METASTORE)
-@Tag("real-time")
+@Tag("operations")
 final class LogIT {
 
     /** A busy machine may delay an event loop, which is not a problem of the cluster. */

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Linearizable reads with a leader lease, and the effect of a returning member on the leader. */
 @OnCluster(members = 3, storages = Storage.MIXED, products = Product.METASTORE)
-@Tag("real-time")
+@Tag("operations")
 final class ReadModeIT {
     private static final Duration ELECTION_MAX = Duration.ofSeconds(15);
     private static final Duration ATTEMPT = Duration.ofSeconds(1);

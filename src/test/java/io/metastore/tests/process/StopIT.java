@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** A member that is asked to stop sends its clients to the others first. */
 @OnCluster(members = 3, products = Product.METASTORE, storages = Storage.MEMORY)
-@Tag("real-time")
+@Tag("operations")
 final class StopIT {
     private static final int WRITERS = 4;
     private static final int WRITES = 50;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * -De2e.seed=S} repeats the random choices.
  */
 @Tag("faults")
+@Tag("first-steps")
 @OnCluster(members = 3)
 @Tag("seeded")
 final class RobustnessIT {

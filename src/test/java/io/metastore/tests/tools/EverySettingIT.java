@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member starts with all documented settings at once, from each source of settings. */
-@Tag("real-time")
+@Tag("operations")
 final class EverySettingIT {
     private static final Duration START_MAX = Duration.ofSeconds(120);
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** The member commands, with MetaStore and with etcd. */
 @OnCluster(members = 1, storages = Storage.MEMORY)
-@Tag("real-time")
+@Tag("operations")
 @Tag("with-etcd")
 final class MemberToolsIT {
     private static final String TIMEOUT = "30s";

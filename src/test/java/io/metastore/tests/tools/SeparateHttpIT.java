@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Commands that need HTTP, with a member whose endpoint serves only gRPC. */
 @OnCluster(members = 1, storages = Storage.MEMORY, products = Product.METASTORE)
-@Tag("real-time")
+@Tag("operations")
 final class SeparateHttpIT {
     private static final Duration TOOL_MAX = Duration.ofSeconds(60);
 
