@@ -63,7 +63,7 @@ plugin=org.apache.maven.plugins:maven
 # uses; the goal jar only tells Maven where the modules are. Fails if no test has left a report, which Maven lets pass.
 built_tests() {
   local kind=$1 log=target/ci/$tier.maven.log
-  mkdir -p target/ci
+  [[ -f service/target/quarkus-app/quarkus-run.jar ]] || { echo "nothing is built yet; leave out --built" >&2; return 1; }
   rm -rf {*,*/*}/target/"$kind/$tier"
   # A module that fails must not keep those that depend on it from being tested.
   ./mvnw -B -ntp --fail-never "$plugin-jar-plugin:jar" -Djar.skipIfEmpty "-Dtests.tier=$tier" "${@:2}" | tee "$log"

@@ -4,6 +4,7 @@ import argparse
 import contextlib
 import ctypes
 import dataclasses
+import fcntl
 import json
 import os
 import re
@@ -12,6 +13,7 @@ import signal
 import subprocess
 import sys
 import time
+import traceback
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -21,6 +23,7 @@ BUILD = "build"
 LANES = 2
 """How many tiers run at once if their first line ends with "# shares". All others have the machine for themselves."""
 
+LOGS = Path("target/ci")
 USUAL_MINUTES = 10
 CLEANING_SECONDS = 30
 PR_SET_PDEATHSIG = 1
@@ -62,15 +65,18 @@ class History:
             return {name: (float(at), float(took)) for name, (at, took) in json.loads(self.file.read_text()).items()}
         except FileNotFoundError:
             return {}
-        except (ValueError, TypeError, AttributeError) as error:
-            print(f"{self.file} is damaged, so all tiers count as never run: {error}", file=sys.stderr)
+        except (OSError, ValueError, TypeError, AttributeError) as error:
+            print(f"{self.file} cannot be read, so all tiers count as never run: {error}", file=sys.stderr)
             return {}
 
     def add(self, name: str, seconds: float) -> None:
-        self.file.parent.mkdir(parents=True, exist_ok=True)
         unfinished = self.file.with_suffix(f".{os.getpid()}")
-        unfinished.write_text(json.dumps(self.read() | {name: (time.time(), seconds)}))
-        unfinished.replace(self.file)
+        try:
+            self.file.parent.mkdir(parents=True, exist_ok=True)
+            unfinished.write_text(json.dumps(self.read() | {name: (time.time(), seconds)}))
+            unfinished.replace(self.file)
+        except OSError as error:
+            print(f"--for will not know that {name} has run: {error}", file=sys.stderr)
 
 
 def longest_waiting(tiers: list[Tier], ran: dict[str, tuple[float, float]], left: Callable[[], float]) -> Iterator[Tier]:
@@ -139,11 +145,9 @@ class Run:
         """Returns when the tier has ended, or if it shares the machine, when another one can start."""
         if not shares:
             self.finish()
-        log = Path("target/ci") / f"{tier.name}.log" if shares else None
+        log = LOGS / f"{tier.name}.log" if shares else None
         print(f"\n== {tier.name} starts at {self.elapsed():.0f} s{f', with its output in {log}' if log else ''}: {tier.description}",
               flush=True)
-        if log:
-            log.parent.mkdir(parents=True, exist_ok=True)
         if (pid := os.fork()) == 0:
             status = 1
             try:
@@ -152,6 +156,8 @@ class Run:
                     os.dup2(os.open(log, os.O_WRONLY | os.O_CREAT | os.O_TRUNC | os.O_APPEND, 0o644), 1)
                     os.dup2(1, 2)
                 status = supervise(self.script, tier, [name for name, result in self.results.items() if result.passed])
+            except Exception:  # noqa: BLE001 - this copy of the runner must not go on
+                traceback.print_exc()
             finally:
                 os._exit(status)
         self.running[pid] = (tier, self.elapsed(), log)
@@ -174,6 +180,8 @@ class Run:
 
     def interrupt(self) -> None:
         self.interrupted = True
+        signal.signal(signal.SIGINT, signal.SIG_IGN)
+        print(f"\ninterrupted; the tiers get {CLEANING_SECONDS} s to clean up", file=sys.stderr)
         for pid in self.running:
             os.kill(pid, signal.SIGTERM)
         self.finish()
@@ -189,13 +197,13 @@ class Run:
         if missing:
             print(f"not run: {' '.join(missing)}")
         if failed:
-            print(f"to repeat what has failed: {self.script} {' '.join(failed)}")
+            print(f"to repeat what has failed: {self.script} {' '.join(failed + missing)}")
         return not failed and not missing
 
 
 def seconds(text: str) -> int:
     if not (match := re.fullmatch(r"([1-9]\d*)([smh])", text)):
-        raise argparse.ArgumentTypeError(f'"{text}" is no duration such as 30m or 2h')
+        raise argparse.ArgumentTypeError(f'"{text}" is no duration such as 30m, 90m or 2h')
     return int(match[1]) * {"s": 1, "m": 60, "h": 3600}[match[2]]
 
 
@@ -214,7 +222,11 @@ def parse(script: Path, tiers: list[Tier], arguments: list[str]) -> argparse.Nam
                         help="run the tiers that have not run on this machine for the longest time, for about as long, such as 30m")
     options = parser.parse_intermixed_args(arguments)
     if unknown := set(options.tiers) - {tier.name for tier in tiers}:
-        parser.error(f"there is no tier {', '.join(sorted(unknown))}. These exist:\n{listing(tiers)}")
+        parser.error(f"there is no tier {', '.join(sorted(unknown))} here; see .ci/run --list and .ci/long --list")
+    if options.seconds and tiers[0].name != BUILD:
+        parser.error("a change must pass all of these tiers; --for spreads out those of .ci/long")
+    if not re.fullmatch(r"\d+(\.\d+)?", os.environ["CI_MINUTES_MAX"]):
+        parser.error("CI_MINUTES_MAX must be a number of minutes, such as 40")
     return options
 
 
@@ -224,6 +236,11 @@ def main(script: Path, arguments: list[str]) -> bool:
     if options.list:
         print(listing(tiers))
         return True
+    LOGS.mkdir(parents=True, exist_ok=True)
+    try:
+        fcntl.flock(os.open(LOGS / "lock", os.O_WRONLY | os.O_CREAT), fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except BlockingIOError:
+        sys.exit("another run is using this checkout; wait for it, or make a second clone")
     build = next(tier for tier in tiers if tier.name == BUILD)
     named = [tier for tier in tiers if tier.name in options.tiers] or tiers
     early = [tier for tier in named if tiers.index(tier) < tiers.index(build)]
@@ -233,6 +250,7 @@ def main(script: Path, arguments: list[str]) -> bool:
 
     run, wanted = Run(script), early + ([] if options.seconds else late)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
+    signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     try:
         for tier in early:
             run.start(tier, tier.shares and len(named) > 1)
@@ -246,9 +264,10 @@ def main(script: Path, arguments: list[str]) -> bool:
         run.interrupt()
         run.report(wanted)
         return False
+    passed = run.report(wanted)
     if options.seconds and (waiting := [tier.name for tier in late if tier.name not in run.results]):
-        print(f"\nleft for another time: {' '.join(waiting)}")
-    return run.report(wanted)
+        print(f"left for another time: {' '.join(waiting)}")
+    return passed
 
 
 if __name__ == "__main__":

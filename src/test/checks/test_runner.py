@@ -47,7 +47,7 @@ class RunnerTest(unittest.TestCase):
     def test_what_needs_a_failed_build_is_named(self) -> None:
         self.write(build="false", last="")
         self.assertEqual(self.gate(status=1), ["build"])
-        self.assertIn("not run: last", self.output)
+        self.assertIn("not run: last\nto repeat what has failed: gate build last\n", self.output)
 
     def test_one_tier_runs_alone_with_the_build_if_it_needs_it(self) -> None:
         self.write(cheap="", build="", one="", two="")
@@ -56,8 +56,8 @@ class RunnerTest(unittest.TestCase):
         self.assertEqual(self.gate("two", "--built", "one"), ["one", "two"])
 
     def test_mistakes_run_nothing(self) -> None:
-        self.write(build="", one="")
-        for arguments, message in ((["eno"], "there is no tier eno"), (["--for", "30"], "such as 30m")):
+        self.write(cheap="", build="", one="")
+        for arguments, message in ((["eno"], "there is no tier eno"), (["--for", "30"], "such as 30m"), (["--for", "1h"], "must pass all")):
             self.assertEqual(self.gate(*arguments, status=2), [])
             self.assertIn(message, self.output)
 
@@ -104,17 +104,25 @@ class RunnerTest(unittest.TestCase):
         self.assertEqual(self.gate("--for", "1m", "--built", status=1), ["bad"])
         self.assertEqual(self.gate("--for", "1m", "--built"), ["good"])
 
+    def test_a_history_that_cannot_be_kept_fails_no_tier(self) -> None:
+        self.write(build="", one="")
+        (self.home / "ci-gate.json").mkdir()
+        self.assertEqual(self.gate("--for", "1h"), ["build", "one"])
+        self.assertIn("--for will not know that one has run", self.output)
+
     def test_a_tier_that_hangs_fails(self) -> None:
         self.write(hanging="sleep 600", build="")
         self.minutes = "0.01"
         self.gate("hanging", status=1)
         self.assertIn("hanging has not ended within 0.01 minutes", self.output)
 
-    def test_the_tiers_of_a_killed_runner_end(self) -> None:
+    def test_a_run_has_its_checkout_alone_and_its_tiers_end_when_it_is_killed(self) -> None:
         self.write(build="touch begun; sleep 600", last="")
         process = self.start()
         while not (self.home / "begun").exists():
             time.sleep(0.01)
+        self.gate(status=1)
+        self.assertIn("another run is using this checkout", self.output)
         process.kill()
         # Its output ends only with the last process that has it.
         self.assertNotIn("passed", process.communicate(timeout=120)[0])
