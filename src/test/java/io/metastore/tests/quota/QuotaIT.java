@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** Clients exceed a small quota, all members raise the alarm, and the cluster recovers. */
 @OnCluster
-@Tag("real-time")
+@Tag("operations")
 final class QuotaIT {
     private static final String NO_SPACE = "etcdserver: mvcc: database space exceeded";
     private static final long QUOTA_BYTES = 8 << 20;

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 @OnCluster(
         products = Product.METASTORE,
         storages = {Storage.MEMORY, Storage.MIXED})
-@Tag("real-time")
+@Tag("operations")
 final class BackupIT {
     /** Created by a real etcd; see the notes next to the file. */
     private static final Path ETCD_SNAPSHOT =

@@ -53,7 +53,7 @@ import org.junit.jupiter.api.Test;
  */
 @OnCluster(members = 1, storages = Storage.MEMORY)
 @Tag("older-etcd")
-@Tag("real-time")
+@Tag("operations")
 @Tag("with-etcd")
 final class ContinuousBackupIT {
     private static final long SEED = Long.getLong("e2e.seed", System.nanoTime());
