@@ -121,7 +121,7 @@ final class Authorities {
                                         || hasSigned(other, own));
     }
 
-    private static boolean hasSigned(X509Certificate issuer, X509Certificate issued) {
+    static boolean hasSigned(X509Certificate issuer, X509Certificate issued) {
         try {
             issued.verify(issuer.getPublicKey());
             return true;

@@ -40,6 +40,43 @@ public final class AuthorityIndex {
         return Authorities.mayIssue(certificate);
     }
 
+    /** The authorities to which a valid chain leads first. Those above them do not vouch for it. */
+    public List<X509Certificate> nearestTo(List<X509Certificate> chain) {
+        List<X509Certificate> all = issuersOf(chain);
+        return all.stream()
+                .filter(upper -> all.stream().noneMatch(lower -> isAbove(upper, lower, chain)))
+                .toList();
+    }
+
+    /** Whether the chain can only lead to one authority through the key of another. */
+    private static boolean isAbove(
+            X509Certificate upper, X509Certificate lower, List<X509Certificate> chain) {
+        if (upper.getPublicKey().equals(lower.getPublicKey())) {
+            return false;
+        }
+        List<X509Certificate> without = new ArrayList<>(chain);
+        without.subList(1, without.size())
+                .removeIf(link -> link.getPublicKey().equals(lower.getPublicKey()));
+        return !new Authorities(List.of(upper)).accept(without);
+    }
+
+    /** Those of these authorities that have signed another one, which has a key of its own. */
+    public List<X509Certificate> above(X509Certificate lower) {
+        return bySubject.getOrDefault(lower.getIssuerX500Principal(), List.of()).stream()
+                .filter(
+                        upper ->
+                                !upper.getPublicKey().equals(lower.getPublicKey())
+                                        && mayHaveIssued(upper, lower)
+                                        && Authorities.hasSigned(upper, lower))
+                .toList();
+    }
+
+    /** Whether an authority has signed itself, so that nothing is above it. */
+    public static boolean isRoot(X509Certificate authority) {
+        return authority.getSubjectX500Principal().equals(authority.getIssuerX500Principal())
+                && Authorities.hasSigned(authority, authority);
+    }
+
     /** The authorities to which a valid chain leads. */
     public List<X509Certificate> issuersOf(List<X509Certificate> chain) {
         return chain.stream()

@@ -81,7 +81,9 @@ public final class LeaseExpirer {
     }
 
     private boolean expire() {
-        List<Long> expired = leases.expired(clock.nowMillis(), EXPIRED_PER_COMMAND_MAX);
+        // The clock cuts off fractions, so a lease may have begun almost a millisecond after its
+        // stamp.
+        List<Long> expired = leases.expired(clock.nowMillis() - 1, EXPIRED_PER_COMMAND_MAX);
         if (!expired.isEmpty()) {
             submit(
                     Command.newBuilder()

@@ -54,7 +54,8 @@ final class LeaseExpirerTest {
     void what_is_past_expires_with_its_keys_and_not_before() {
         member.carryOut(ReplicaFixture.grant(7, 10));
         member.carryOut(ReplicaFixture.put("k", 7));
-        member.timer.passMillis(9_999);
+        // It may have begun just before the clock's next millisecond.
+        member.timer.passMillis(10_000);
         keeper.tick();
         member.applySent();
         assertThat(member.isThere("k")).isTrue();
@@ -74,7 +75,7 @@ final class LeaseExpirerTest {
         for (int id = 1; id <= LeaseExpirer.EXPIRED_PER_COMMAND_MAX + 1; id++) {
             member.carryOut(ReplicaFixture.grant(id, 10));
         }
-        member.timer.passMillis(10_000);
+        member.timer.passMillis(10_001);
         keeper.tick();
         int sent = member.sent.size();
         keeper.tick();
