@@ -18,13 +18,16 @@ import io.metastore.command.TenantOutcome.Rejection;
 import io.metastore.command.TenantRecord;
 import io.metastore.engine.TenantBatch;
 import io.metastore.engine.WriteBatch;
+import io.metastore.level.Level;
 import io.metastore.mvcc.hash.RunningHash;
 import io.metastore.mvcc.row.MetaRows;
+import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.PlaceRules;
 import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantRules;
 import io.metastore.tenant.TenantRules.Rejected;
 import io.metastore.tenant.TenantStore;
+import java.util.Objects;
 
 /** Applies one change of the register. A rejected one has written nothing. */
 final class TenantApplier {
@@ -32,9 +35,11 @@ final class TenantApplier {
     private final Register register;
     private final WriteBatch batch;
     private final TenantParts parts;
+    private final boolean hasLedger;
 
-    TenantApplier(TenantStore store, WriteBatch batch, TenantParts parts) {
-        this.store = store;
+    TenantApplier(StateStores cluster, WriteBatch batch, TenantParts parts) {
+        this.store = cluster.tenants();
+        this.hasLedger = cluster.level().isAtLeast(Level.LEDGER);
         this.register = store.register();
         this.batch = batch;
         this.parts = parts;
@@ -80,14 +85,38 @@ final class TenantApplier {
     /** A tenant that returns replaces what it has left here. */
     private TenantRecord add(TenantChange change) {
         TenantRecord left = register.named(change.getValues().getName());
-        if (left == null
-                || left.getPlace() != TenantPlace.GONE
-                || change.getValues().getPlace() != TenantPlace.COPYING) {
-            return add(TenantRules.added(register, change), change.getRootPassword());
+        boolean returns =
+                left != null
+                        && left.getPlace() == TenantPlace.GONE
+                        && change.getValues().getPlace() == TenantPlace.COPYING;
+        Register others =
+                returns ? register.with(Objects.requireNonNull(left).getNumber(), null) : register;
+        TenantRecord tenant =
+                shared(
+                        others,
+                        TenantRecord.getDefaultInstance(),
+                        TenantRules.added(others, change),
+                        change);
+        if (returns) {
+            var unused = discard(Objects.requireNonNull(left));
         }
-        TenantRecord tenant = TenantRules.added(register.with(left.getNumber(), null), change);
-        var unused = discard(left);
-        return add(tenant, "");
+        makeRoom(tenant, change);
+        return add(tenant, returns ? "" : change.getRootPassword(), change.getAwaitsData());
+    }
+
+    private TenantRecord shared(
+            Register others, TenantRecord before, TenantRecord next, TenantChange change) {
+        return hasLedger && !change.getCopied()
+                ? TenantRules.leavingClients(others, before, next)
+                : next;
+    }
+
+    /** What tenants have left here when they moved away goes as soon as its room is promised. */
+    private void makeRoom(TenantRecord tenant, TenantChange change) {
+        if (hasLedger) {
+            TenantRules.inTheWay(store.register(), tenant, change.getQuotasBytesMax())
+                    .forEach(this::remove);
+        }
     }
 
     private TenantRecord place(TenantRecord before, TenantRecord values) {
@@ -107,10 +136,13 @@ final class TenantApplier {
         return remove(tenant);
     }
 
-    private TenantRecord add(TenantRecord tenant, String rootPassword) {
+    private TenantRecord add(TenantRecord tenant, String rootPassword, boolean awaitsData) {
         store.put(batch, tenant);
         var rows = new TenantBatch(batch, tenant.getNumber());
         RunningHash.begin(rows);
+        if (awaitsData) {
+            StandbyStore.await(rows);
+        }
         if (!rootPassword.isEmpty()) {
             var users = new AuthStore(rows);
             UserChanges.add(
@@ -136,11 +168,16 @@ final class TenantApplier {
 
     private TenantRecord set(TenantRecord before, TenantChange change) {
         Applier.Part part = partOf(before);
+        boolean signsIn = part.stores().auth().state().isEnabled();
         TenantRecord tenant =
-                TenantRules.changed(
-                        register, before, change, part.stores().auth().state().isEnabled());
+                shared(
+                        register,
+                        before,
+                        TenantRules.changed(register, before, change, signsIn),
+                        change);
         store.put(batch, tenant);
         if (tenant.getLimits().getQuotaBytes() > before.getLimits().getQuotaBytes()) {
+            makeRoom(tenant, change);
             // If it is still too low, the next write raises the alarm again.
             AlarmStore alarms = part.stores().alarms();
             alarms.raised().stream()
@@ -177,7 +214,8 @@ final class TenantApplier {
                         .setIdSeed(seed)
                         .setLimits(tenant.getLimits())
                         .build(),
-                "");
+                "",
+                false);
     }
 
     private TenantRecord finishRestore(TenantRecord replaced, TenantRecord copy) {

@@ -54,8 +54,7 @@ final class TenantParts {
             return new Outcome.Refused(e.error());
         }
         TenantOutcome outcome =
-                new TenantApplier(cluster.stores().tenants(), batch, this)
-                        .apply(command.getTenantChange());
+                new TenantApplier(cluster.stores(), batch, this).apply(command.getTenantChange());
         registerChanged |= outcome.hasTenant();
         return new Outcome.Answered(outcome);
     }

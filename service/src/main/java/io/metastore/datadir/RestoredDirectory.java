@@ -2,6 +2,7 @@ package io.metastore.datadir;
 
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.StateSource;
+import io.metastore.command.TenantRecord;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.disk.DurableFiles;
 import io.metastore.disk.PrivateFiles;
@@ -20,6 +21,7 @@ import io.metastore.member.MemberStore;
 import io.metastore.mvcc.hash.RunningHash;
 import io.metastore.raft.Peer;
 import io.metastore.raft.jraft.RestoredLog;
+import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -287,8 +289,11 @@ public final class RestoredDirectory {
                 LevelStore.requireProgram(batch, CHECKPOINT_LEVEL);
             }
             // A program below this level would not see the tenants.
-            if (TenantStore.read(engine).isUsed()) {
-                new LevelStore(engine).raise(batch, Level.TENANTS.number());
+            Register register = TenantStore.read(engine);
+            if (register.isUsed()) {
+                boolean marked = register.all().stream().anyMatch(TenantRecord::getByHostOnly);
+                new LevelStore(engine)
+                        .raise(batch, (marked ? Level.LEDGER : Level.TENANTS).number());
                 RunningHash.begin(batch);
             }
             new MemberStore(engine).bootstrap(batch, identity.owner().getCluster());

@@ -119,7 +119,24 @@ public enum Level {
             "metastore.IndexChange.indexes_max",
             "metastore.v1.Index.name",
             "metastore.v1.Index.prefix",
-            "metastore.v1.Index.field");
+            "metastore.v1.Index.field"),
+    /**
+     * Tenants are charged for all that they store, and a write is held to the quota when it is
+     * applied. A tenant can wait for its data, and keeps its clients when another one gets its
+     * authority.
+     */
+    LEDGER(
+            8,
+            "0.5.0",
+            "metastore.Command.allowance",
+            "metastore.Allowance.member_id",
+            "metastore.Allowance.written_bytes_max",
+            "metastore.Allowance.kept_bytes_max",
+            "metastore.Allowance.compared_bytes_max",
+            "metastore.Allowance.all_kept_bytes_max",
+            "metastore.TenantRecord.by_host_only",
+            "metastore.TenantChange.awaits_data",
+            "metastore.TenantChange.copied");
 
     /** The highest level that this program can run at. */
     public static final Level HIGHEST = values()[values().length - 1];

@@ -5,6 +5,7 @@ import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.engine.StateStorage;
+import io.metastore.level.Level;
 import io.metastore.member.Identity;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.UnavailableException;
@@ -295,6 +296,11 @@ public final class Node implements AutoCloseable {
                 replication.reads(),
                 new PeerRequestSender(consensus),
                 stores.engine()::appliedIndex);
+    }
+
+    /** Whether the cluster has a level, as far as this member has applied the log. */
+    public boolean isAtLeast(Level level) {
+        return stores.level().isAtLeast(level);
     }
 
     /** The other tenants. */

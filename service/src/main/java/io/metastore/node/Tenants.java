@@ -1,12 +1,10 @@
 package io.metastore.node;
 
-import com.google.protobuf.ByteString;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.apply.Applier;
 import io.metastore.apply.EntryResult;
 import io.metastore.command.Command;
-import io.metastore.command.TenantAuthority;
 import io.metastore.command.TenantChange;
 import io.metastore.command.TenantRecord;
 import io.metastore.metrics.Meters;
@@ -15,6 +13,7 @@ import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.state.EntryApplier;
 import io.metastore.peer.TenantLoadsResponse;
 import io.metastore.tenant.Register;
+import io.metastore.tenant.TenantRules;
 import io.metastore.watch.WatchLimits;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -272,13 +271,10 @@ public final class Tenants {
      */
     public static boolean isRestricted(TenantRecord before, TenantRecord after) {
         return !after.getHostsList().containsAll(before.getHostsList())
-                || !keys(after).containsAll(keys(before))
-                || keys(after).isEmpty() != keys(before).isEmpty()
-                || (before.getOpen() && !after.getOpen());
-    }
-
-    private static List<ByteString> keys(TenantRecord tenant) {
-        return tenant.getAuthoritiesList().stream().map(TenantAuthority::getKeyDigest).toList();
+                || !TenantRules.keys(after).containsAll(TenantRules.keys(before))
+                || TenantRules.keys(after).isEmpty() != TenantRules.keys(before).isEmpty()
+                || (before.getOpen() && !after.getOpen())
+                || (after.getByHostOnly() && !before.getByHostOnly());
     }
 
     private Tenant begin(TenantRecord record) {

@@ -26,6 +26,10 @@ public final class StandbyStore {
     /** The most that may wait for its last part: one revision, on the heap of each member. */
     public static final long WAITING_BYTES_MAX = 128 << 20;
 
+    /** The state of a tenant that serves nobody until it is restored or follows a primary. */
+    public static final StandbyState AWAITING =
+            StandbyState.newBuilder().setMode(Mode.LOADING).build();
+
     /** Absent in a cluster that has never been a standby. */
     private static final byte[] STATE = "standby".getBytes(StandardCharsets.US_ASCII);
 
@@ -51,6 +55,15 @@ public final class StandbyStore {
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("the row of the standby cannot be decoded", e);
         }
+    }
+
+    public static boolean awaitsData(StandbyState state) {
+        return state.getMode() == Mode.LOADING && state.getPrimary().isEmpty();
+    }
+
+    /** Lets a new tenant begin as {@link #AWAITING}. */
+    public static void await(WriteBatch batch) {
+        batch.put(Keyspace.META, STATE, AWAITING.toByteArray());
     }
 
     /** Reloads the mode after the state of the engine was replaced. */

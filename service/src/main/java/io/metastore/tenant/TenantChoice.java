@@ -5,15 +5,11 @@ import io.metastore.command.TenantRecord;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
  * Finds the tenant of a client by the host names that it has asked for, and by its certificate.
  *
- * <p>With the certificate of a tenant, a client gets the same refusal for the host name of a tenant
- * with other authorities as for a name that nobody has.
- *
- * @param authorities the keys of the tenants' authorities that have issued its certificate
+ * @param authorities the keys of the tenants' authorities that are nearest to its certificate
  * @param ofCluster whether the settings of the member admit it, which they never do with such a
  *     certificate
  */
@@ -25,12 +21,11 @@ public record TenantChoice(Set<ByteString> authorities, boolean ofCluster) {
      * Returns the number of the tenant, 0 for "default", or {@link #NONE}.
      *
      * @param names from the handshake of TLS and from the request, in small letters
-     * @param isOfMembers whether a name is one of the cluster itself
      */
-    public int among(Register register, List<String> names, Predicate<String> isOfMembers) {
+    public int among(Register register, List<String> names) {
         Set<Integer> named = new HashSet<>();
         for (String name : names) {
-            if (register.isTenantHost(name) || !isOfMembers.test(name)) {
+            if (register.isTenantHost(name)) {
                 named.add(byHost(register, name));
             }
         }
@@ -43,7 +38,7 @@ public record TenantChoice(Set<ByteString> authorities, boolean ofCluster) {
     private int byHost(Register register, String name) {
         TenantRecord tenant = register.atHost(name);
         if (tenant == null) {
-            return ofCluster && !register.isTenantHost(name) ? 0 : NONE;
+            return NONE;
         }
         boolean admitted = tenant.getAuthoritiesCount() == 0 || isTrustedBy(tenant);
         return admitted ? tenant.getNumber() : NONE;
@@ -53,6 +48,11 @@ public record TenantChoice(Set<ByteString> authorities, boolean ofCluster) {
     public boolean isTrustedBy(TenantRecord tenant) {
         return tenant.getAuthoritiesList().stream()
                 .anyMatch(own -> authorities.contains(own.getKeyDigest()));
+    }
+
+    /** Whether clients that use none of its host names may reach it. */
+    public static boolean isChosenByAuthority(TenantRecord tenant) {
+        return !tenant.getByHostOnly() || tenant.getHostsCount() == 0;
     }
 
     /**
@@ -65,6 +65,7 @@ public record TenantChoice(Set<ByteString> authorities, boolean ofCluster) {
         List<TenantRecord> all =
                 authorities.stream()
                         .flatMap(key -> register.withAuthority(key).stream())
+                        .filter(TenantChoice::isChosenByAuthority)
                         .distinct()
                         .toList();
         List<TenantRecord> left =

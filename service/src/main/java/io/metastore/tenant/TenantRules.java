@@ -1,5 +1,6 @@
 package io.metastore.tenant;
 
+import com.google.protobuf.ByteString;
 import io.metastore.api.TenantNames;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.command.TenantAuthority;
@@ -7,6 +8,11 @@ import io.metastore.command.TenantChange;
 import io.metastore.command.TenantOutcome.Rejection;
 import io.metastore.command.TenantRecord;
 import io.metastore.text.ByteSize;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What a change may make of a tenant's record. The rules depend on nothing but the register. */
 public final class TenantRules {
@@ -83,7 +89,9 @@ public final class TenantRules {
         check(
                 register,
                 tenant,
-                !change.getRootPassword().isEmpty() || tenant.getPlace() == TenantPlace.COPYING);
+                !change.getRootPassword().isEmpty()
+                        || change.getAwaitsData()
+                        || tenant.getPlace() == TenantPlace.COPYING);
         checkQuota(register, tenant, change.getQuotasBytesMax());
         return tenant;
     }
@@ -106,6 +114,9 @@ public final class TenantRules {
         if (values.hasOpen()) {
             next.setOpen(values.getOpen());
         }
+        if (values.hasByHostOnly()) {
+            next.setByHostOnly(values.getByHostOnly());
+        }
         TenantRecord tenant = next.build();
         // A tenant that an import has locked can still get other limits.
         check(register, tenant, signsIn || isLocked(before, false));
@@ -113,6 +124,56 @@ public final class TenantRules {
             checkQuota(register, tenant, change.getQuotasBytesMax());
         }
         return tenant;
+    }
+
+    /**
+     * The changed record, so that it takes no clients from a tenant that has one of its authorities
+     * already. Those that use no host name stay with that tenant.
+     */
+    public static TenantRecord leavingClients(
+            Register register, TenantRecord before, TenantRecord next) {
+        List<ByteString> had = TenantChoice.isChosenByAuthority(before) ? keys(before) : List.of();
+        if (!TenantChoice.isChosenByAuthority(next)) {
+            return next;
+        }
+        // Without a host name, it would come before the others.
+        boolean overtakes = before.getHostsCount() > 0 && next.getHostsCount() == 0;
+        Optional<TenantRecord> rival =
+                keys(next).stream()
+                        .filter(key -> overtakes || !had.contains(key))
+                        .flatMap(key -> rivals(register, next, key))
+                        .findFirst();
+        if (rival.isEmpty()) {
+            return next;
+        }
+        boolean losesClients =
+                keys(next).stream()
+                        .anyMatch(
+                                key ->
+                                        had.contains(key)
+                                                && rivals(register, next, key).findAny().isEmpty());
+        if (next.getHostsCount() == 0 || losesClients) {
+            throw new Rejected(
+                    Rejection.EXISTS,
+                    ("authorities: the tenant %1$s has the same one, and gets its clients that use no host name. Give %2$s a host name and"
+                                    + " --by-host-only, or run \"metastore tenant set %1$s --by-host-only\"")
+                            .formatted(rival.get().getName(), next.getName()));
+        }
+        return next.toBuilder().setByHostOnly(true).build();
+    }
+
+    private static Stream<TenantRecord> rivals(
+            Register register, TenantRecord tenant, ByteString key) {
+        return register.withAuthority(key).stream()
+                .filter(
+                        other ->
+                                other.getNumber() != tenant.getNumber()
+                                        && TenantChoice.isChosenByAuthority(other));
+    }
+
+    /** The digests of the keys of its authorities. */
+    public static List<ByteString> keys(TenantRecord tenant) {
+        return tenant.getAuthoritiesList().stream().map(TenantAuthority::getKeyDigest).toList();
     }
 
     /** Whether nothing would tell the clients of a tenant from strangers. */
@@ -148,19 +209,11 @@ public final class TenantRules {
     }
 
     private static void checkQuota(Register register, TenantRecord tenant, long bytesMax) {
-        long others =
-                register.all().stream()
-                        .filter(
-                                other ->
-                                        other.getNumber() != tenant.getNumber()
-                                                && !isCopy(other)
-                                                && other.getPlace() != TenantPlace.GONE)
-                        .mapToLong(TenantRules::quota)
-                        .sum();
+        long others = promisedBytes(register, tenant);
         if (bytesMax > 0 && others + quota(tenant) > bytesMax) {
             throw new Rejected(
                     Rejection.CONFLICT,
-                    ("quota: the other tenants have %s and this one would have %s, but the cluster has only %s. Choose less,"
+                    ("quota: the quotas of the other tenants add up to %s, and this one would have %s, but the cluster has only %s for tenants. Choose less,"
                                     + " raise quota-backend-bytes, or overcommit; a full cluster stops the writes of all tenants")
                             .formatted(
                                     ByteSize.text(others),
@@ -169,7 +222,47 @@ public final class TenantRules {
         }
     }
 
-    private static long quota(TenantRecord tenant) {
+    private static long promisedBytes(Register register, TenantRecord besides) {
+        return register.all().stream()
+                .filter(
+                        other ->
+                                other.getNumber() != besides.getNumber()
+                                        && !isCopy(other)
+                                        && other.getPlace() != TenantPlace.GONE)
+                .mapToLong(TenantRules::quota)
+                .sum();
+    }
+
+    /**
+     * The tenants that have moved away, and whose room a tenant needs. Those that have left last
+     * stay.
+     */
+    public static List<TenantRecord> inTheWay(
+            Register register, TenantRecord tenant, long bytesMax) {
+        long free =
+                bytesMax == 0
+                        ? Long.MAX_VALUE
+                        : bytesMax - promisedBytes(register, tenant) - quota(tenant);
+        List<TenantRecord> inTheWay = new ArrayList<>();
+        for (TenantRecord other : gone(register)) {
+            if (quota(other) <= free) {
+                free -= quota(other);
+            } else {
+                inTheWay.add(other);
+            }
+        }
+        return inTheWay;
+    }
+
+    /** The tenants that have moved away, the latest first. */
+    public static List<TenantRecord> gone(Register register) {
+        return register.all().stream()
+                .filter(tenant -> tenant.getPlace() == TenantPlace.GONE)
+                .sorted(Comparator.comparingLong(TenantRecord::getPlacedUnixSeconds).reversed())
+                .toList();
+    }
+
+    public static long quota(TenantRecord tenant) {
         return tenant.getLimits().getQuotaBytes();
     }
 }

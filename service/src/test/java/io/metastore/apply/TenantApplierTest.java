@@ -352,7 +352,7 @@ final class TenantApplierTest {
         assertRejected(adding(authority), "authorities: the tenant b has the same one");
         assertRejected(
                 adding(quota(401).andThen(change -> change.setQuotasBytesMax(1000))),
-                "quota: the other tenants have 600 B");
+                "quota: the quotas of the other tenants add up to 600 B");
         assertRejected(adding(change -> change.setTenantsMax(2)), "max-tenants");
         assertRejected(
                 command(Action.SET, "a", change -> change.getValuesBuilder().setOpen(false)),

@@ -1,6 +1,7 @@
 package io.metastore.tenant;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.metastore.command.TenantHistory;
@@ -60,14 +61,14 @@ class TenantChoiceTest {
                     cluster, password.test, 2
                     cluster, both.test, -1
                     cluster, former.test, -1
-                    cluster, unknown.test password.test, -1
+                    cluster, unknown.test password.test, 2
                     '', member.test, -1
                     '', unknown.test, -1
                     '', password.test, 2
                     '', both.test, -1
                     own, '', 1
                     own, member.test, 1
-                    own, unknown.test, -1
+                    own, unknown.test, 1
                     own, both.test, -1
                     own, password.test, 2
                     own both, member.test, 1
@@ -89,18 +90,53 @@ class TenantChoiceTest {
                         .map(ByteString::copyFromUtf8)
                         .collect(Collectors.toSet());
 
-        assertThat(
-                        new TenantChoice(keys, ofCluster)
-                                .among(REGISTER, words(names), "member.test"::equals))
+        assertThat(new TenantChoice(keys, ofCluster).among(REGISTER, words(names)))
                 .isEqualTo(tenant);
     }
 
     @Test
-    void the_name_of_a_tenant_counts_even_if_the_certificate_of_the_members_has_it() {
-        var client = new TenantChoice(Set.of(), true);
+    void a_tenant_that_gets_the_authority_of_another_takes_none_of_its_clients() {
+        var client = new TenantChoice(Set.of(ByteString.copyFromUtf8("both")), false);
+        TenantRecord none = TenantRecord.getDefaultInstance();
 
-        assertThat(client.among(REGISTER, List.of("password.test"), name -> true)).isEqualTo(2);
-        assertThat(client.among(REGISTER, List.of("former.test"), name -> true))
+        Register with =
+                REGISTER.with(
+                        9,
+                        TenantRules.leavingClients(
+                                REGISTER, none, tenant(9, "later.test", "both")));
+
+        assertThat(client.among(with, List.of("member.test"))).isEqualTo(3);
+        assertThat(client.among(with, List.of("later.test"))).isEqualTo(9);
+        assertThat(client.among(with.with(3, null), List.of("member.test")))
                 .isEqualTo(TenantChoice.NONE);
+        assertThatThrownBy(() -> TenantRules.leavingClients(REGISTER, none, tenant(9, "", "both")))
+                .hasMessageContaining("metastore tenant set t3 --by-host-only");
+        assertThatThrownBy(
+                        () ->
+                                TenantRules.leavingClients(
+                                        with, with.numbered(9), tenant(9, "", "both")))
+                .hasMessageContaining("the tenant t3 has the same one");
+    }
+
+    @Test
+    void a_change_never_costs_a_tenant_its_own_clients_and_twins_can_rotate_their_authority() {
+        TenantRecord first = tenant(6, "twin1.test", "twins next");
+        Register rotated =
+                REGISTER.with(6, TenantRules.leavingClients(REGISTER, REGISTER.numbered(6), first));
+
+        assertThat(
+                        TenantRules.leavingClients(
+                                        rotated,
+                                        rotated.numbered(7),
+                                        tenant(7, "twin2.test", "twins next"))
+                                .getByHostOnly())
+                .isTrue();
+        assertThatThrownBy(
+                        () ->
+                                TenantRules.leavingClients(
+                                        REGISTER,
+                                        REGISTER.numbered(3),
+                                        tenant(3, "both.test", "both own")))
+                .hasMessageContaining("the tenant t1 has the same one");
     }
 }

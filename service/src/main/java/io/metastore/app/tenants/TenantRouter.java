@@ -4,6 +4,8 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.OwnHeaders;
 import io.metastore.api.TenantNames;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.command.TenantRecord;
 import io.metastore.connection.ClientPipeline;
@@ -19,11 +21,13 @@ import io.metastore.node.access.Credentials;
 import io.metastore.node.access.Origin;
 import io.metastore.node.access.RequestKind;
 import io.metastore.node.access.UnavailableException;
+import io.metastore.node.runtime.StandbyException;
 import io.metastore.node.tenancy.TenantTrust;
 import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.problem.ProblemCode;
 import io.metastore.rest.problem.ProblemException;
 import io.metastore.rest.routing.HttpCredentials;
+import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantChoice;
 import io.metastore.tenant.TenantRules;
@@ -184,7 +188,10 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
                 enter(routing, channel);
                 return;
             }
-        } catch (EtcdException | ProblemException | UnavailableException refusal) {
+        } catch (EtcdException
+                | ProblemException
+                | UnavailableException
+                | StandbyException refusal) {
             refuse(routing, refusal);
             return;
         }
@@ -220,8 +227,7 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
                                 present.register(),
                                 List.of(
                                         plain(ClientPipeline.serverName(binding.session)),
-                                        plain(host)),
-                                trust::isOfMembers);
+                                        plain(host)));
         if (number == TenantChoice.NONE) {
             node.tenant().callers().gate().admit(RequestKind.STATUS);
             TenantConnections.dismiss(VertxInternals.channel(request));
@@ -252,7 +258,12 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
         if (named != null && !named.equals(tenant.name())) {
             throw EtcdError.NOT_FOR_TENANTS.exception();
         }
-        if (TenantRules.isLocked(tenant.record(), tenant.hasAuthentication())) {
+        StandbyState state = tenant.callers().gate().standby();
+        boolean locked = TenantRules.isLocked(tenant.record(), tenant.hasAuthentication());
+        if (StandbyStore.awaitsData(state) || (locked && state.getMode() == Mode.LOADING)) {
+            throw new StandbyException(state.getPrimary());
+        }
+        if (locked) {
             tenant.callers().gate().admit(RequestKind.STATUS);
             throw EtcdError.TENANT_LOCKED.exception();
         }

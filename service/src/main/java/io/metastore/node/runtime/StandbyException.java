@@ -10,11 +10,13 @@ public final class StandbyException extends RuntimeException {
     @Serial private static final long serialVersionUID = 1L;
 
     /**
-     * @param primary its client URLs
+     * @param primary its client URLs; empty for a tenant that waits for its data
      */
     public StandbyException(String primary) {
         super(
-                "metastore: this cluster is a standby; the primary is " + primary,
+                primary.isEmpty()
+                        ? "metastore: the tenant waits for its data; its administrator can load them with \"metastore tenant restore\""
+                        : "metastore: this cluster is a standby; the primary is " + primary,
                 null,
                 false,
                 false);

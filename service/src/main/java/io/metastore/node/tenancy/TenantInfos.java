@@ -6,6 +6,7 @@ import io.metastore.api.tenant.TenantSettings;
 import io.metastore.command.TenantAuthority;
 import io.metastore.command.TenantRecord;
 import io.metastore.node.Tenant;
+import io.metastore.standby.StandbyStore;
 import io.metastore.tls.PemFile;
 import java.security.cert.X509Certificate;
 import java.util.Locale;
@@ -32,6 +33,7 @@ final class TenantInfos {
                         .setRevision(tenant.revision())
                         .setLeases(tenant.leaseCount())
                         .setAuthEnabled(tenant.hasAuthentication())
+                        .setAwaitsData(StandbyStore.awaitsData(tenant.callers().gate().standby()))
                         .setMode(
                                 tenant.callers()
                                         .gate()
@@ -47,6 +49,9 @@ final class TenantInfos {
         TenantSettings.Builder settings =
                 info.getSettingsBuilder().setOpen(record.getOpen()).setLimits(record.getLimits());
         settings.getHostsBuilder().addAllValues(record.getHostsList());
+        if (record.getByHostOnly()) {
+            settings.setByHostOnly(true);
+        }
         if (!brief) {
             settings.getAuthoritiesBuilder();
             for (TenantAuthority authority : record.getAuthoritiesList()) {

@@ -11,15 +11,20 @@ import io.metastore.command.TenantAuthority;
 import io.metastore.command.TenantChange;
 import io.metastore.command.TenantOutcome.Rejection;
 import io.metastore.command.TenantRecord;
+import io.metastore.tenant.TenantRules;
 import io.metastore.tenant.TenantRules.Rejected;
 import io.metastore.text.ControlCharacters;
+import io.metastore.tls.AuthorityIndex;
 import io.metastore.tls.PemFile;
 import io.metastore.tls.UnusableCertificateException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 
 /** Checks the settings that a request gives a tenant. Each rejection names the field. */
 final class TenantInput {
@@ -76,7 +81,10 @@ final class TenantInput {
                 change.getValuesBuilder()
                         .setName(name)
                         .addAllHosts(hosts(settings))
-                        .addAllAuthorities(authorities(settings));
+                        .addAllAuthorities(authorities(name, settings, settings.getCopied()));
+        if (settings.getByHostOnly() || (settings.hasByHostOnly() && isByHostOnly(name))) {
+            values.setByHostOnly(settings.getByHostOnly());
+        }
         if (settings.hasOpen()) {
             values.setOpen(settings.getOpen());
         }
@@ -92,9 +100,20 @@ final class TenantInput {
         return change;
     }
 
+    private boolean isByHostOnly(String name) {
+        TenantRecord tenant = trust.named(name);
+        return tenant != null && tenant.getByHostOnly();
+    }
+
     /** Adds the copy of a tenant that moves here. */
     TenantChange.Builder copy(PlaceTenantRequest request) {
-        TenantChange.Builder change = change(newName(request.getName()), request.getSettings());
+        TenantChange.Builder change =
+                change(
+                        newName(request.getName()),
+                        request.getSettings().toBuilder().setCopied(true).build());
+        for (TenantAuthority authority : change.getValues().getAuthoritiesList()) {
+            requireApart(List.of(TenantTrust.certificate(authority)), request.getName());
+        }
         for (String host : change.getValues().getHostsList()) {
             if (trust.lacksName(host)) {
                 throw invalid(
@@ -139,38 +158,114 @@ final class TenantInput {
         return hosts;
     }
 
-    private List<TenantAuthority> authorities(TenantSettings settings) {
-        List<X509Certificate> certificates;
+    /**
+     * An authority that the tenant has already, or that is copied, may have expired or be in a
+     * chain.
+     */
+    private List<TenantAuthority> authorities(
+            String name, TenantSettings settings, boolean copied) {
+        TenantRecord present = trust.named(name);
+        Set<TenantAuthority> authorities = new LinkedHashSet<>();
+        for (String file : settings.getAuthorities().getValuesList()) {
+            List<X509Certificate> certificates = certificates(file);
+            certificates.forEach(this::requireUsable);
+            for (X509Certificate certificate : lowest(certificates)) {
+                TenantAuthority authority = TenantTrust.authority(certificate);
+                if (!copied
+                        && (present == null || !present.getAuthoritiesList().contains(authority))) {
+                    requireNew(
+                            chainOf(certificate, certificates),
+                            name,
+                            present != null
+                                    && TenantRules.keys(present)
+                                            .contains(authority.getKeyDigest()));
+                }
+                authorities.add(authority);
+            }
+            if (authorities.size() > AUTHORITIES_MAX) {
+                throw invalid("authorities", "a tenant has at most " + AUTHORITIES_MAX);
+            }
+        }
+        return List.copyOf(authorities);
+    }
+
+    private static List<X509Certificate> certificates(String file) {
         try {
-            certificates =
-                    settings.getAuthorities().getValuesList().stream()
-                            .flatMap(
-                                    pem ->
-                                            PemFile.parse(Path.of("a text"), pem.getBytes(UTF_8))
-                                                    .certificates()
-                                                    .stream())
+            List<X509Certificate> certificates =
+                    PemFile.parse(Path.of("a text"), file.getBytes(UTF_8)).certificates().stream()
                             .distinct()
                             .toList();
+            if (certificates.size() > 2 * AUTHORITIES_MAX) {
+                throw invalid("authorities", "a tenant has at most " + AUTHORITIES_MAX);
+            }
+            return certificates;
         } catch (UnusableCertificateException e) {
             throw invalid("authorities", String.valueOf(e.getMessage()));
         }
-        if (certificates.size() > AUTHORITIES_MAX) {
-            throw invalid("authorities", "a tenant has at most " + AUTHORITIES_MAX);
+    }
+
+    /**
+     * Of a chain in one file, only the lowest authority counts. The others have further clients.
+     */
+    private static List<X509Certificate> lowest(List<X509Certificate> file) {
+        var index = new AuthorityIndex(file);
+        List<X509Certificate> issuers =
+                file.stream().flatMap(one -> index.above(one).stream()).toList();
+        List<X509Certificate> lowest = file.stream().filter(one -> !issuers.contains(one)).toList();
+        if (lowest.isEmpty()) {
+            throw invalid(
+                    "authorities",
+                    "the certificates of a file have issued each other; give only the one that issues the clients' certificates");
         }
-        List<TenantAuthority> authorities = new ArrayList<>();
-        for (X509Certificate certificate : certificates) {
-            TenantAuthority authority = TenantTrust.authority(certificate);
-            String obstacle =
-                    authority.getCertificate().size() > CERTIFICATE_BYTES_MAX
-                            ? "is larger than 16 KiB"
-                            : trust.obstacle(certificate);
-            if (!obstacle.isEmpty()) {
-                throw invalid(
-                        "authorities",
-                        quoted(certificate.getSubjectX500Principal().getName()) + " " + obstacle);
-            }
-            authorities.add(authority);
+        return lowest;
+    }
+
+    private static List<X509Certificate> chainOf(
+            X509Certificate lowest, List<X509Certificate> file) {
+        var index = new AuthorityIndex(file);
+        List<X509Certificate> chain = new ArrayList<>(List.of(lowest));
+        for (int link = 0; link < chain.size(); link++) {
+            chain.addAll(
+                    index.above(chain.get(link)).stream()
+                            .filter(upper -> !chain.contains(upper))
+                            .toList());
         }
-        return authorities;
+        return chain;
+    }
+
+    /** Those above the lowest must not be the cluster's own either. */
+    private void requireUsable(X509Certificate certificate) {
+        String obstacle =
+                TenantTrust.authority(certificate).getCertificate().size() > CERTIFICATE_BYTES_MAX
+                        ? "is larger than 16 KiB"
+                        : trust.obstacle(certificate);
+        if (!obstacle.isEmpty()) {
+            throw invalid(certificate, obstacle);
+        }
+    }
+
+    private void requireNew(List<X509Certificate> chain, String name, boolean renewed) {
+        if (trust.hasExpired(chain.get(0))) {
+            throw invalid(chain.get(0), "has expired");
+        }
+        if (!renewed) {
+            requireApart(chain, name);
+        }
+    }
+
+    private void requireApart(List<X509Certificate> chain, String name) {
+        Optional<String> other = trust.inChainWith(chain, name);
+        if (other.isPresent()) {
+            throw invalid(
+                    chain.get(0),
+                    "is in a chain with an authority of the tenant %s, so clients of one could reach the other; give each tenant the lowest authority of its own clients"
+                            .formatted(other.get()));
+        }
+    }
+
+    private static Rejected invalid(X509Certificate authority, String problem) {
+        return invalid(
+                "authorities",
+                quoted(authority.getSubjectX500Principal().getName()) + " " + problem);
     }
 }

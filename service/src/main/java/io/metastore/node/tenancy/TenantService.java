@@ -20,6 +20,7 @@ import io.metastore.api.tenant.TenantLimits;
 import io.metastore.api.tenant.TenantLoad;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.api.tenant.TenantResponse;
+import io.metastore.api.tenant.TenantSettings;
 import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
 import io.metastore.command.TenantChange;
@@ -27,6 +28,7 @@ import io.metastore.command.TenantChange.Action;
 import io.metastore.command.TenantOutcome;
 import io.metastore.command.TenantOutcome.Rejection;
 import io.metastore.command.TenantRecord;
+import io.metastore.level.Level;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
 import io.metastore.node.Tenants;
@@ -81,6 +83,8 @@ public final class TenantService {
                                             TenantInput.newName(request.getName()),
                                             request.getSettings())
                                     .setAction(Action.ADD)
+                                    .setAwaitsData(request.getAwaitsData())
+                                    .setCopied(isCopied(request.getSettings()))
                                     .setQuotasBytesMax(quotasBytesMax(request.getOvercommit()))
                                     .setTenantsMax(parts.settings().values().count("max-tenants"));
                     TenantLimits given = change.getValues().getLimits();
@@ -92,6 +96,10 @@ public final class TenantService {
                                     hash -> propose(change.setRootPassword(hash), caller),
                                     caller.executor());
                 });
+    }
+
+    private boolean isCopied(TenantSettings settings) {
+        return settings.getCopied() && node.isAtLeast(Level.LEDGER);
     }
 
     private CompletionStage<String> hash(String password, Caller caller) {
@@ -130,6 +138,7 @@ public final class TenantService {
                     }
                     return propose(
                             change.setAction(Action.SET)
+                                    .setCopied(isCopied(request.getSettings()))
                                     .setQuotasBytesMax(quotasBytesMax(request.getOvercommit())),
                             caller);
                 });

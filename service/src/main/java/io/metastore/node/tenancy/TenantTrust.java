@@ -21,6 +21,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +32,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The authorities and host names of the tenants beside those of this member. Any thread. */
 public final class TenantTrust {
+    private static final String CHAIN =
+            "an authority of the tenant %1$s is above one of the tenant %2$s, so its owner can issue certificates for both, and %1$s admits all others below it;"
+                    + " give each tenant only its own: metastore tenant set %1$s --authority FILE";
+
     /** What follows from one register. */
     private record Known(
             Register register,
@@ -40,6 +46,7 @@ public final class TenantTrust {
     private final Optional<Certificates> clients;
     private final Optional<Certificates> peers;
     private final Set<String> listedNames;
+    private final Map<ByteString, Boolean> roots = new ConcurrentHashMap<>();
     private @Nullable Known known;
 
     /**
@@ -61,11 +68,15 @@ public final class TenantTrust {
     }
 
     /** Whom the handshakes must admit now. */
-    public synchronized TenantClients clients() {
+    public TenantClients clients() {
+        return known().clients();
+    }
+
+    private synchronized Known known() {
         Register register = node.tenants().present().register();
         Known before = known;
         if (before != null && before.register().equals(register)) {
-            return before.clients();
+            return before;
         }
         Map<ByteString, X509Certificate> certificates = new HashMap<>();
         boolean withoutCertificates = false;
@@ -87,7 +98,8 @@ public final class TenantTrust {
                         certificates,
                         new TenantClients(
                                 new AuthorityIndex(certificates.values()), withoutCertificates));
-        return known.clients();
+        roots.keySet().retainAll(certificates.keySet());
+        return known;
     }
 
     /**
@@ -110,10 +122,14 @@ public final class TenantTrust {
             return new TenantChoice(Set.of(), !clients.get().needsCertificates());
         }
         Set<ByteString> keys =
-                clients().authorities().issuersOf(chain).stream()
+                clients().authorities().nearestTo(chain).stream()
                         .map(TenantTrust::keyDigest)
                         .collect(Collectors.toSet());
         return new TenantChoice(keys, keys.isEmpty() && clients.get().trust().isOwnClient(chain));
+    }
+
+    @Nullable TenantRecord named(String name) {
+        return known().register().named(name);
     }
 
     /**
@@ -153,9 +169,7 @@ public final class TenantTrust {
         if (!AuthorityIndex.isAuthority(authority)) {
             return "is not the certificate of an authority; give the one that issues the clients' certificates";
         }
-        if (authority.getNotAfter().toInstant().isBefore(node.tenant().times().now().instant())) {
-            return "has expired";
-        }
+
         if (clients.isEmpty() || !clients.get().needsCertificates()) {
             return "cannot be used, because this member asks clients for no certificate; start the members with --cert-file, --key-file and --trusted-ca-file";
         }
@@ -165,6 +179,69 @@ public final class TenantTrust {
         return related
                 ? "is an authority of the cluster itself, or in a chain with one, so its clients could reach the members or \"default\"; give the tenant its own"
                 : "";
+    }
+
+    boolean hasExpired(X509Certificate authority) {
+        return authority.getNotAfter().toInstant().isBefore(node.tenant().times().now().instant());
+    }
+
+    /**
+     * Another tenant whose authority is above or below a new one.
+     *
+     * @param chain the new authority, and those that its file has above it
+     */
+    Optional<String> inChainWith(List<X509Certificate> chain, String tenant) {
+        Known now = known();
+        var lowest = new AuthorityIndex(chain.subList(0, 1));
+        Stream<X509Certificate> above =
+                chain.stream()
+                        .filter(link -> !AuthorityIndex.isRoot(link))
+                        .flatMap(link -> now.clients().authorities().above(link).stream());
+        Stream<X509Certificate> below =
+                intermediates(now).filter(other -> !lowest.above(other).isEmpty());
+        return Stream.concat(above, below)
+                .flatMap(other -> owners(now, other))
+                .filter(name -> !name.equals(tenant))
+                .findFirst();
+    }
+
+    /**
+     * A warning for each two tenants whose authorities are in one chain. Too slow for an event
+     * loop.
+     */
+    public List<String> chains() {
+        Known now = known();
+        Set<String> warnings = new TreeSet<>();
+        for (X509Certificate lower : intermediates(now).toList()) {
+            for (X509Certificate upper : now.clients().authorities().above(lower)) {
+                owners(now, upper)
+                        .forEach(
+                                high ->
+                                        owners(now, lower)
+                                                .filter(low -> !low.equals(high))
+                                                .forEach(
+                                                        low ->
+                                                                warnings.add(
+                                                                        CHAIN.formatted(
+                                                                                high, low))));
+            }
+        }
+        return List.copyOf(warnings);
+    }
+
+    private Stream<X509Certificate> intermediates(Known now) {
+        return now.certificates().entrySet().stream()
+                .filter(
+                        one ->
+                                !roots.computeIfAbsent(
+                                        one.getKey(),
+                                        first -> AuthorityIndex.isRoot(one.getValue())))
+                .map(Map.Entry::getValue);
+    }
+
+    private static Stream<String> owners(Known now, X509Certificate authority) {
+        return now.register().withAuthority(keyDigest(authority)).stream()
+                .map(TenantRecord::getName);
     }
 
     static TenantAuthority authority(X509Certificate certificate) {
