@@ -142,6 +142,24 @@ public enum EtcdError {
     TENANT_USERS(
             Code.RESOURCE_EXHAUSTED,
             "metastore: a tenant has at most 10000 users and roles, of at most 256 KiB each, and password hashes with a cost of at most 12"),
+    TENANT_STRANGER(
+            Code.RESOURCE_EXHAUSTED,
+            "metastore: too many calls on a connection that has not signed in"),
+    TENANT_TIME(
+            Code.RESOURCE_EXHAUSTED,
+            "metastore: the tenant's writes and their events take more time than its limits writes-per-second and scan-percent allow"),
+    PASSWORD_TOO_COSTLY(
+            Code.FAILED_PRECONDITION,
+            "metastore: the hash of this password has a cost above 12, which a tenant must not have; set the password again"),
+    USERS_TOO_LARGE(
+            Code.RESOURCE_EXHAUSTED,
+            "metastore: the users and roles take all the memory that they may have; remove some, or give the members a larger heap"),
+    WRITE_TOO_LARGE(
+            Code.INVALID_ARGUMENT,
+            "metastore: this write keeps, compares or deletes more bytes than one write may; split it, or raise message-memory-bytes"),
+    SNAPSHOT_TOO_SLOW(
+            Code.ABORTED,
+            "metastore: the snapshot holds too much memory, because the data has changed while it was read; read it faster, or try again"),
     TENANT_SHARE(
             Code.RESOURCE_EXHAUSTED,
             "metastore: the tenant has its whole share of this member's calls, queues or memory"),

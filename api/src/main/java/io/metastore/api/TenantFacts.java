@@ -33,11 +33,12 @@ public final class TenantFacts {
                 .toList();
     }
 
-    /** The sum of the quotas that a cluster has given away. */
+    /** The sum of the quotas that a cluster has given away, and what "default" takes. */
     public static long promisedBytes(ListTenantsResponse listing) {
-        return residents(listing).stream()
-                .mapToLong(tenant -> tenant.getSettings().getLimits().getQuotaBytes())
-                .sum();
+        return listing.getDefaultBytes()
+                + residents(listing).stream()
+                        .mapToLong(tenant -> tenant.getSettings().getLimits().getQuotaBytes())
+                        .sum();
     }
 
     /** The disk that the move of a tenant needs: half of each page of its copy may be empty. */

@@ -40,9 +40,13 @@ public enum TenantLimit {
             "scan-percent",
             Unit.COUNT,
             20,
-            "The share of one processor for lists, searches, indexes and watchers that catch up."),
+            "The share of one processor for lists, searches, indexes and watchers that catch up, and as much for slow writes and their events."),
     WATCHERS("watchers", Unit.COUNT, 10_000, "Watchers at each member."),
-    CONNECTIONS("connections", Unit.COUNT, 1000, "Connections to each member."),
+    CONNECTIONS(
+            "connections",
+            Unit.COUNT,
+            10_000,
+            "Connections to each member. An API server has 61, and one for each version of a custom resource."),
     LEASES("leases", Unit.COUNT, 100_000, "Leases."),
     KEYS_PER_WRITE(
             "keys-per-write",

@@ -8,6 +8,7 @@ import io.metastore.grpc.GrpcMethods;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.http.gateway.GatewayHandler;
+import io.metastore.log.LogLine;
 import io.metastore.node.Node;
 import io.metastore.node.tenancy.TenantService;
 import io.metastore.node.tenancy.TenantTrust;
@@ -28,6 +29,17 @@ final class TenantProducer {
                         certificates.peers(),
                         config.values().list("host-whitelist"));
         certificates.clients().ifPresent(own -> own.admit(trust::clients));
+        node.ready()
+                .thenRunAsync(
+                        () ->
+                                trust.chains()
+                                        .forEach(
+                                                warning ->
+                                                        node.parts()
+                                                                .environment()
+                                                                .events()
+                                                                .happened(LogLine.warn(warning))),
+                        node.parts().environment().executors().workers());
         return trust;
     }
 

@@ -3,7 +3,6 @@ package io.metastore.apply;
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.ResponseHeader;
-import io.metastore.apply.retries.RetryTable;
 import io.metastore.command.Command;
 import io.metastore.command.LevelRaise;
 import io.metastore.engine.WriteBatch;
@@ -71,7 +70,7 @@ public final class Applier {
             return EntryResult.RETRY;
         }
         stores.tenants().moveClock(batch, entry.leaseClockMillis());
-        Part own = new Part(entry, batch);
+        Part own = new Part(entry, batch, batch);
         var others = new TenantParts(this, entry, batch, tenants);
         List<Outcome> outcomes = new ArrayList<>(entry.commands().size());
         for (Command command : entry.commands()) {
@@ -90,10 +89,12 @@ public final class Applier {
     final class Part {
         private final Entry entry;
         private final WriteBatch batch;
+        private final WriteBatch cluster;
         private final RunningHash hashed;
         final ApplyContext context;
 
-        Part(Entry entry, WriteBatch batch) {
+        Part(Entry entry, WriteBatch batch, WriteBatch cluster) {
+            this.cluster = cluster;
             this.entry = entry;
             this.batch = batch;
             hashed = new RunningHash(batch);
@@ -117,6 +118,12 @@ public final class Applier {
 
         Outcome carryOut(Command command, @Nullable AnswerRoom room) {
             context.beginAnswer(room);
+            context.spending =
+                    command.hasAllowance()
+                            ? new Spending(
+                                    command.getAllowance(),
+                                    new Spending.Books(hashed, cluster, stores.alarms()))
+                            : Spending.FREE;
             return outcome(command, context);
         }
 
@@ -172,10 +179,7 @@ public final class Applier {
             Message response =
                     command.hasIdentity()
                             ? IdentifiedTxn.apply(
-                                    command,
-                                    context,
-                                    RetryTable.requestsMax(stores.isDefault()),
-                                    this::dispatch)
+                                    command, context, stores.retryLimits(), this::dispatch)
                             : dispatch(command, context);
             return context.isAnswerTooLarge()
                     ? new Outcome.TooLarge()
@@ -190,6 +194,7 @@ public final class Applier {
         Guards.check(stores.alarms(), command);
         if (!stores.isDefault()) {
             Guards.checkOfTenant(stores.clusterAlarms(), command);
+            context.spending.settle(RequestCosts.stored(command));
         }
         return switch (command.getRequestCase()) {
             case PUT -> KvApplier.put(context, command.getPut());

@@ -29,6 +29,10 @@ final class ApplyContext {
     private final LongFunction<ResponseHeader> headers;
     private final boolean prevKvWatched;
     private final List<Change> changes = new ArrayList<>();
+
+    /** That of the present command. */
+    Spending spending = Spending.FREE;
+
     private @Nullable AnswerRoom room;
     private boolean answerTooLarge;
     private long changeBytes;

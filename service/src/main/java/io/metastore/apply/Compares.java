@@ -7,6 +7,7 @@ import io.metastore.mvcc.ReadView;
 import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.mvcc.row.KeyRange;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Evaluates the compares of a txn. */
 final class Compares {
@@ -17,15 +18,22 @@ final class Compares {
 
     /** Whether all compares are true in the view. */
     static boolean hold(ReadView view, List<Compare> compares) {
+        return hold(view, compares, version -> {});
+    }
+
+    /**
+     * @param read learns of each version that is read whole
+     */
+    static boolean hold(ReadView view, List<Compare> compares, Consumer<KeyValue> read) {
         for (Compare compare : compares) {
-            if (!holds(view, compare)) {
+            if (!holds(view, compare, read)) {
                 return false;
             }
         }
         return true;
     }
 
-    private static boolean holds(ReadView view, Compare compare) {
+    private static boolean holds(ReadView view, Compare compare, Consumer<KeyValue> read) {
         boolean ofValue = compare.getTarget() == Compare.CompareTarget.VALUE;
         if (compare.getRangeEnd().isEmpty() && !ofValue) {
             KeyMetadata metadata = view.metadata(compare.getKey());
@@ -37,6 +45,7 @@ final class Compares {
         view.visit(
                 KeyRange.of(compare.getKey(), compare.getRangeEnd()),
                 record -> {
+                    read.accept(record);
                     found[0] = true;
                     holds[0] =
                             holds(

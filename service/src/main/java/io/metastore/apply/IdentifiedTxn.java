@@ -19,7 +19,7 @@ final class IdentifiedTxn {
     static IdentifiedAnswer apply(
             Command command,
             ApplyContext context,
-            int requestsMax,
+            RetryTable.Limits limits,
             BiFunction<Command, ApplyContext, Message> dispatch) {
         long clockMillis = LeaseStore.clockMillis(context.batch());
         IdentifiedAnswer known =
@@ -28,8 +28,7 @@ final class IdentifiedTxn {
             return known;
         }
         TxnResponse response = (TxnResponse) dispatch.apply(command, context);
-        new RetryTable(context.batch(), clockMillis, requestsMax)
-                .add(command.getIdentity(), response);
+        new RetryTable(context.batch(), clockMillis, limits).add(command.getIdentity(), response);
         return IdentifiedAnswer.newBuilder()
                 .setOutcome(Outcome.APPLIED)
                 .setAnswer(response)

@@ -124,10 +124,7 @@ final class ImportApplier {
             }
             // The lease clock of a standby stands still, and catches up with that of the log.
             case REPEATABLE ->
-                    new RetryTable(
-                                    batch,
-                                    context.leaseClockMillis(),
-                                    RetryTable.requestsMax(stores.isDefault()))
+                    new RetryTable(batch, context.leaseClockMillis(), stores.retryLimits())
                             .add(step.getRepeatable());
             case STEP_NOT_SET -> throw new IllegalStateException("it was rejected");
         }

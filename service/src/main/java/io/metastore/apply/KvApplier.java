@@ -11,7 +11,6 @@ import io.metastore.api.etcdserverpb.PutResponse;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.mvcc.AnswerRoom;
-import io.metastore.mvcc.ReadView;
 import io.metastore.mvcc.WriteTxn;
 import io.metastore.mvcc.row.KeyMetadata;
 import java.util.function.LongFunction;
@@ -24,6 +23,7 @@ final class KvApplier {
     static PutResponse put(ApplyContext context, PutRequest request) {
         WriteTxn txn = context.begin();
         checkPut(context, txn, request);
+        context.spending.settle(0);
         PutResponse response = put(context, txn, request, context::header);
         context.end(txn);
         return response;
@@ -48,13 +48,14 @@ final class KvApplier {
      *
      * @param before the state before the command
      */
-    static void checkPut(ApplyContext context, ReadView before, PutRequest request) {
+    static void checkPut(ApplyContext context, WriteTxn before, PutRequest request) {
         if (request.getLease() != 0 && !context.leases().exists(request.getLease())) {
             throw EtcdError.LEASE_NOT_FOUND.exception();
         }
         if (ignoresAnything(request) && before.metadata(request.getKey()) == null) {
             throw EtcdError.KEY_NOT_FOUND.exception();
         }
+        context.spending.put(before, request);
     }
 
     /** Puts a key after {@link #checkPut}, and updates its lease. */

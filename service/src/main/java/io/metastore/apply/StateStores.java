@@ -1,7 +1,9 @@
 package io.metastore.apply;
 
 import io.metastore.alarm.AlarmStore;
+import io.metastore.apply.retries.RetryTable;
 import io.metastore.auth.AuthStore;
+import io.metastore.command.TenantRecord;
 import io.metastore.engine.Engine;
 import io.metastore.engine.TenantEngine;
 import io.metastore.index.IndexStore;
@@ -28,7 +30,8 @@ public record StateStores(
         StandbyStore standby,
         IndexStore indexes,
         TenantStore tenants,
-        AlarmStore clusterAlarms) {
+        AlarmStore clusterAlarms,
+        int tenant) {
 
     /** Opens the stores of an engine, which are those of the tenant "default". */
     public static StateStores of(Engine engine) {
@@ -54,7 +57,8 @@ public record StateStores(
                 new StandbyStore(engine),
                 new IndexStore(engine),
                 new TenantStore(engine),
-                alarms);
+                alarms,
+                0);
     }
 
     /** Opens the stores of another tenant. */
@@ -69,11 +73,22 @@ public record StateStores(
                 new StandbyStore(engine),
                 new IndexStore(engine),
                 tenants,
-                clusterAlarms);
+                clusterAlarms,
+                engine.number());
     }
 
     public boolean isDefault() {
-        return alarms.equals(clusterAlarms);
+        return tenant == 0;
+    }
+
+    RetryTable.Limits retryLimits() {
+        TenantRecord record = tenants.register().numbered(tenant);
+        if (isDefault()) {
+            return RetryTable.Limits.DEFAULT;
+        }
+        return record != null && level.isAtLeast(Level.LEDGER)
+                ? RetryTable.Limits.within(record.getLimits().getQuotaBytes())
+                : RetryTable.Limits.TENANT;
     }
 
     /** Reloads what the stores keep in memory, after the state of the engine was replaced. */

@@ -68,7 +68,7 @@ final class TenantParts {
                 return null;
             }
             var rows = new TenantBatch(batch, number);
-            known = new Open(rows, applier.new Part(entry, rows));
+            known = new Open(rows, applier.new Part(entry, rows, batch));
             open.put(number, known);
         }
         return known.part();

@@ -32,6 +32,7 @@ final class TxnApplier {
 
     private TxnResponse apply(TxnRequest request) {
         evaluate(request);
+        context.spending.settle(0);
         TxnResponse.Builder response = execute(request);
         response.setHeader(context.header(txn.revision()));
         context.end(txn);
@@ -40,7 +41,8 @@ final class TxnApplier {
 
     /** Records the selected branch of each txn, outermost first, and checks its operations. */
     private void evaluate(TxnRequest request) {
-        boolean succeeded = Compares.hold(txn, request.getCompareList());
+        boolean succeeded =
+                Compares.hold(txn, request.getCompareList(), context.spending::compared);
         branches.addLast(succeeded);
         for (RequestOp op : branch(request, succeeded)) {
             switch (op.getRequestCase()) {

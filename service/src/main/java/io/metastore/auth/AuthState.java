@@ -22,6 +22,9 @@ public final class AuthState {
     public static final AuthState OFF =
             new AuthState(false, 1, Map.of(), Map.of(), ByteString.EMPTY);
 
+    /** What a user, a role or a permission takes in memory besides its texts, at most. */
+    public static final int ENTRY_BYTES = 256;
+
     /** The order in which etcd stores and lists names. */
     public static final Comparator<String> BY_BYTES =
             Comparator.comparing(
@@ -32,6 +35,9 @@ public final class AuthState {
     private final Map<String, User> users;
     private final Map<String, Role> roles;
     private final ByteString tokenKey;
+
+    /** The keys of the roles that have been used. All users of a role share them. */
+    private final Map<String, Rights> roleRights = new ConcurrentHashMap<>();
 
     /** The accounts that have been used, because their permissions take time to compute. */
     private final Map<String, Account> accounts = new ConcurrentHashMap<>();
@@ -70,10 +76,32 @@ public final class AuthState {
         Account known = accounts.get(name);
         User user = known == null ? users.get(name) : null;
         if (user != null) {
-            known = Account.of(user, Rights.of(user, roles));
+            known = Account.of(user, Rights.of(user, this::rightsOfRole));
             accounts.put(name, known);
         }
         return known;
+    }
+
+    private Rights rightsOfRole(String name) {
+        return roleRights.computeIfAbsent(
+                name, first -> Rights.of(roles.getOrDefault(name, Role.getDefaultInstance())));
+    }
+
+    /** The most that users and roles take in memory, with what follows from them. */
+    public long memoryBytes() {
+        long bytes = 0;
+        for (User user : users.values()) {
+            bytes +=
+                    2L * user.getSerializedSize()
+                            + ENTRY_BYTES
+                            + (long) user.getRolesCount() * ENTRY_BYTES / 4;
+        }
+        for (Role role : roles.values()) {
+            bytes +=
+                    4L * role.getSerializedSize()
+                            + (1L + role.getKeyPermissionCount()) * ENTRY_BYTES;
+        }
+        return bytes;
     }
 
     public @Nullable User user(String name) {

@@ -8,28 +8,46 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys that some permissions cover together: ranges that neither overlap nor touch, in
- * ascending order. A lookup is a binary search. Immutable.
+ * The keys that some permissions cover together. Each role has a list of ranges that neither
+ * overlap nor touch, in ascending order. A lookup is a binary search in each. Immutable.
  */
 public final class KeyRanges {
     private static final byte[] FIRST = {};
 
-    private final List<KeyRange> ranges;
+    private final List<List<KeyRange>> lists;
 
     /** Takes ranges that neither overlap nor touch, in ascending order. */
     KeyRanges(List<KeyRange> ranges) {
-        this.ranges = ranges;
+        lists = List.of(ranges);
+    }
+
+    private KeyRanges(Stream<List<KeyRange>> all) {
+        lists = all.toList();
+    }
+
+    /** Shares the lists of the others. */
+    static KeyRanges union(List<KeyRanges> others) {
+        return new KeyRanges(
+                others.stream()
+                        .flatMap(other -> other.lists.stream())
+                        .filter(list -> !list.isEmpty()));
     }
 
     /** Merges the ranges of the permissions, whatever their types. */
     static KeyRanges of(Collection<Permission> permissions) {
+        return new KeyRanges(
+                merged(
+                        permissions.stream()
+                                .map(one -> KeyRange.of(one.getKey(), one.getRangeEnd()))));
+    }
+
+    private static List<KeyRange> merged(Stream<KeyRange> ranges) {
         List<KeyRange> sorted =
-                permissions.stream()
-                        .map(one -> KeyRange.of(one.getKey(), one.getRangeEnd()))
-                        .filter(range -> !range.isEmpty())
+                ranges.filter(range -> !range.isEmpty())
                         .sorted(Comparator.comparing(KeyRange::from, Arrays::compareUnsigned))
                         .toList();
         List<KeyRange> merged = new ArrayList<>();
@@ -41,13 +59,17 @@ public final class KeyRanges {
                 merged.add(next);
             }
         }
-        return new KeyRanges(List.copyOf(merged));
+        return List.copyOf(merged);
     }
 
     /** The covered parts of a range, ascending. */
     List<KeyRange> within(KeyRange wanted) {
+        return merged(lists.stream().flatMap(ranges -> within(ranges, wanted).stream()));
+    }
+
+    private static List<KeyRange> within(List<KeyRange> ranges, KeyRange wanted) {
         List<KeyRange> parts = new ArrayList<>();
-        for (int i = Math.max(0, lastUpTo(wanted.from())); i < ranges.size(); i++) {
+        for (int i = Math.max(0, lastUpTo(ranges, wanted.from())); i < ranges.size(); i++) {
             KeyRange range = ranges.get(i);
             if (wanted.to() != null && Arrays.compareUnsigned(range.from(), wanted.to()) >= 0) {
                 break;
@@ -63,10 +85,18 @@ public final class KeyRanges {
     /** Whether all keys of a range are covered. */
     public boolean cover(KeyRange wanted) {
         KeyRange candidate = rangeOf(wanted.from());
-        return candidate != null
-                && (candidate.to() == null
-                        || (wanted.to() != null
-                                && Arrays.compareUnsigned(wanted.to(), candidate.to()) <= 0));
+        if (candidate == null || includes(candidate, wanted)) {
+            return candidate != null;
+        }
+        // The ranges of several roles may cover it together.
+        List<KeyRange> parts = within(wanted);
+        return parts.size() == 1 && includes(parts.get(0), wanted);
+    }
+
+    /** For a range that begins in another one. */
+    private static boolean includes(KeyRange outer, KeyRange inner) {
+        return outer.to() == null
+                || (inner.to() != null && Arrays.compareUnsigned(inner.to(), outer.to()) <= 0);
     }
 
     /**
@@ -90,19 +120,22 @@ public final class KeyRanges {
         return true;
     }
 
-    /** The range that contains a key, or null. */
+    /** A range that contains a key, or null. */
     private @Nullable KeyRange rangeOf(byte[] key) {
-        int last = lastUpTo(key);
-        KeyRange candidate = last < 0 ? null : ranges.get(last);
-        boolean contains =
-                candidate != null
-                        && (candidate.to() == null
-                                || Arrays.compareUnsigned(key, candidate.to()) < 0);
-        return contains ? candidate : null;
+        for (List<KeyRange> ranges : lists) {
+            int last = lastUpTo(ranges, key);
+            KeyRange candidate = last < 0 ? null : ranges.get(last);
+            if (candidate != null
+                    && (candidate.to() == null
+                            || Arrays.compareUnsigned(key, candidate.to()) < 0)) {
+                return candidate;
+            }
+        }
+        return null;
     }
 
     /** The position of the last range that begins at or before a key, or -1. */
-    private int lastUpTo(byte[] key) {
+    private static int lastUpTo(List<KeyRange> ranges, byte[] key) {
         int low = 0;
         int high = ranges.size();
         while (low < high) {

@@ -3,9 +3,8 @@ package io.metastore.auth;
 import io.metastore.api.authpb.Permission;
 import io.metastore.api.authpb.Role;
 import io.metastore.api.authpb.User;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.function.Function;
 
 /**
  * What a user may do.
@@ -19,24 +18,26 @@ public record Rights(boolean root, KeyRanges readable, KeyRanges writable) {
     static final Rights EVERYTHING =
             new Rights(true, KeyRanges.of(List.of()), KeyRanges.of(List.of()));
 
-    /** Combines the roles of a user. */
-    public static Rights of(User user, Map<String, Role> roles) {
-        List<Permission> reads = new ArrayList<>();
-        List<Permission> writes = new ArrayList<>();
-        for (String name : user.getRolesList()) {
-            Role role = roles.getOrDefault(name, Role.getDefaultInstance());
-            for (Permission permission : role.getKeyPermissionList()) {
-                if (permission.getPermType() != Permission.Type.WRITE) {
-                    reads.add(permission);
-                }
-                if (permission.getPermType() != Permission.Type.READ) {
-                    writes.add(permission);
-                }
-            }
-        }
+    /** Combines the roles of a user, without a copy of their keys. */
+    static Rights of(User user, Function<String, Rights> ofRole) {
+        List<Rights> roles = user.getRolesList().stream().map(ofRole).toList();
         return new Rights(
                 user.getRolesList().contains(AuthState.ROOT),
-                KeyRanges.of(reads),
-                KeyRanges.of(writes));
+                KeyRanges.union(roles.stream().map(Rights::readable).toList()),
+                KeyRanges.union(roles.stream().map(Rights::writable).toList()));
+    }
+
+    static Rights of(Role role) {
+        return new Rights(
+                false,
+                keysWithout(Permission.Type.WRITE, role),
+                keysWithout(Permission.Type.READ, role));
+    }
+
+    private static KeyRanges keysWithout(Permission.Type type, Role role) {
+        return KeyRanges.of(
+                role.getKeyPermissionList().stream()
+                        .filter(permission -> permission.getPermType() != type)
+                        .toList());
     }
 }

@@ -114,7 +114,9 @@ final class TenantBuckets {
             int number = stored.tenant().getNumber();
             try (WriteBatch batch = engine.begin()) {
                 register.put(batch, stored.tenant());
-                RunningHash.begin(new TenantBatch(batch, number));
+                var rows = new TenantBatch(batch, number);
+                RunningHash.begin(rows);
+                rows.end();
                 batch.commit();
             }
             var own = new TenantEngine(engine, number, () -> {});

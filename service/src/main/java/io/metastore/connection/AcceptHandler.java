@@ -65,6 +65,15 @@ final class AcceptHandler extends ChannelInboundHandlerAdapter {
             refuse(channel, client, ClientLimit.CONNECTIONS_PER_ADDRESS);
         } else if (!waiting.offer(address, () -> start(listener, channel, client))) {
             refuse(channel, client, ClientLimit.WAITING_CONNECTIONS);
+        } else {
+            ConnectionLimits limits = clients.limits();
+            clients.opened(
+                    open.get(), limits.connectionsMax(), ClientLimit.CONNECTIONS.title(), () -> "");
+            clients.opened(
+                    client.connections().get(),
+                    limits.connectionsPerAddressMax(),
+                    ClientLimit.CONNECTIONS_PER_ADDRESS.title(),
+                    () -> "");
         }
         startNext();
     }

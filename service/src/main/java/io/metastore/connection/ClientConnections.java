@@ -38,6 +38,7 @@ public final class ClientConnections {
 
     final AtomicInteger connections = new AtomicInteger();
     final AtomicInteger calls = new AtomicInteger();
+    final Strangers strangers = new Strangers(this);
     final SilenceLimits silence;
     final Supplier<MessageMemory> memory;
     final LongSupplier nanoTime;
@@ -45,6 +46,7 @@ public final class ClientConnections {
     private volatile ConnectionLimits limits;
     private final Map<ClientLimit, Long> refusals = new EnumMap<>(ClientLimit.class);
     private final Map<ClientLimit, Occasional> lines = new EnumMap<>(ClientLimit.class);
+    private final Occasional nearlyFull;
     private volatile boolean leaving;
     volatile Predicate<String> turnedAway = name -> false;
     volatile Predicate<InetAddress> proxies = address -> false;
@@ -61,10 +63,27 @@ public final class ClientConnections {
         this.silence = silence;
         this.memory = memory;
         this.nanoTime = nanoTime;
+        nearlyFull = new Occasional(LOG_PAUSE, nanoTime);
+    }
+
+    /** Warns when four fifths of the connections that there may be are open. */
+    void opened(long count, long max, String limit, Supplier<String> tenant) {
+        if (count * 5 >= max * 4 && nearlyFull.takeTurn()) {
+            LogLine line =
+                    LogLine.warn(
+                                    "%d of at most %d connections are open; raise the limit before clients are refused"
+                                            .formatted(count, max))
+                            .detail("limit", limit);
+            (tenant.get().isEmpty() ? line : line.detail("tenant", tenant.get())).to(LOG);
+        }
     }
 
     public void measure(Meters meters) {
         meters.gauge("metastore_client_connections", "Open connections of clients.", this::open);
+        meters.gauge(
+                "metastore_client_connections_limit",
+                "Maximum number of connections to one URL.",
+                () -> limits.connectionsMax());
         meters.gauge(
                 "metastore_client_calls",
                 "Calls in progress over HTTP/2, including streams.",

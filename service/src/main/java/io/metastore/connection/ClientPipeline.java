@@ -1,6 +1,7 @@
 package io.metastore.connection;
 
 import io.metastore.message.VertxInternals;
+import io.metastore.node.kv.MessageMemory;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
@@ -24,10 +25,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import javax.net.ssl.ExtendedSSLSession;
-import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SNIServerName;
-import javax.net.ssl.SSLSession;
 import jdk.net.ExtendedSocketOptions;
 import org.jspecify.annotations.Nullable;
 
@@ -129,9 +126,32 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The memory that the messages of a connection take. Any thread. */
-    static long heldBytes(Channel channel) {
-        return channel.attr(KEY).get().account.heldBytes();
+    /** Counts the messages of a connection in a part of the memory. */
+    static void moveTo(Channel channel, MessageMemory part) {
+        channel.attr(KEY).get().account.moveTo(part);
+    }
+
+    /** Counts a large request until the result is run, because it may have to wait for long. */
+    public static Runnable serve(HttpServerRequest request, long bytes) {
+        ClientPipeline pipeline =
+                bytes > ConnectionAccount.SMALL_BYTES
+                        ? VertxInternals.channel(request).attr(KEY).get()
+                        : null;
+        if (pipeline == null) {
+            return () -> {};
+        }
+        pipeline.account.serve(bytes);
+        return () -> pipeline.account.serve(-bytes);
+    }
+
+    /** Counts a response that is being encoded, until the result is run. */
+    public static Runnable respond(HttpServerRequest request, long bytes) {
+        ClientPipeline pipeline = VertxInternals.channel(request).attr(KEY).get();
+        if (pipeline == null) {
+            return () -> {};
+        }
+        pipeline.account.hold(bytes);
+        return () -> pipeline.account.hold(-bytes);
     }
 
     /** Closes a connection without waiting for its calls. Any thread. */
@@ -175,40 +195,12 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        if (!hasRead) {
-            hasRead = true;
-            checkServerName();
+        if (!hasRead && context.pipeline().get(SslHandler.class) != null) {
+            context.pipeline().addAfter(context.name(), null, new ServerName(clients.turnedAway));
         }
+        hasRead = true;
         context.fireChannelRead(message);
         installForHttp2();
-    }
-
-    /** A client of gRPC sends no call before the server's first frame, so its calls only wait. */
-    private void checkServerName() {
-        SslHandler tls = channel.pipeline().get(SslHandler.class);
-        if (tls != null) {
-            tls.handshakeFuture()
-                    .addListener(
-                            done -> {
-                                if (done.isSuccess()
-                                        && clients.turnedAway.test(
-                                                serverName(tls.engine().getSession()))) {
-                                    channel.unsafe().close(channel.voidPromise());
-                                }
-                            });
-        }
-    }
-
-    /** The host name that a client has asked for in its handshake; empty for none. */
-    public static String serverName(@Nullable SSLSession session) {
-        if (session instanceof ExtendedSSLSession extended) {
-            for (SNIServerName name : extended.getRequestedServerNames()) {
-                if (name instanceof SNIHostName host) {
-                    return host.getAsciiName();
-                }
-            }
-        }
-        return "";
     }
 
     /**

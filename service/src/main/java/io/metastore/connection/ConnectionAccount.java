@@ -21,13 +21,16 @@ final class ConnectionAccount implements MessageMemory.Holder {
     /** A client that transfers less than this within a certain time counts as stalled. */
     private static final long PROGRESS_BYTES = 64 << 10;
 
-    /** Incomplete requests up to this size are counted but never rejected. */
-    private static final int SMALL_BYTES = 16 << 10;
+    /** So does one that transfers less than one part in so many of what it holds. */
+    private static final int PROGRESS_FRACTION = 16;
 
-    private final MessageMemory memory;
+    /** Incomplete requests up to this size are counted but never rejected. */
+    static final int SMALL_BYTES = 16 << 10;
+
+    private MessageMemory memory;
     private final Channel channel;
     private final LongSupplier nanoTime;
-    private final MessageMemory.Reservation held;
+    private volatile MessageMemory.Reservation held;
     private final IntObjectMap<UnfinishedMessage> requests = new IntObjectHashMap<>();
 
     /** The memory of all incomplete requests of the client, on any of its connections. */
@@ -35,6 +38,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
 
     private volatile long progressNanos;
     private long moved;
+    private long requestBytes;
     private boolean closed;
 
     ConnectionAccount(ClientConnections clients, Channel channel, AtomicLong clientRequests) {
@@ -54,6 +58,37 @@ final class ConnectionAccount implements MessageMemory.Holder {
     /** A proxy has named the real client, before its first request. */
     void belongTo(AtomicLong itsRequests) {
         clientRequests = itsRequests;
+    }
+
+    /** From now on, it counts in a part of the memory. */
+    void moveTo(MessageMemory part) {
+        if (closed) {
+            return;
+        }
+        MessageMemory.Reservation before = held;
+        MessageMemory.Reservation after = part.open();
+        after.resize(before.bytes());
+        memory.remove(this);
+        memory.countRequests(-requestBytes);
+        memory = part;
+        held = after;
+        part.add(this);
+        part.countRequests(requestBytes);
+        before.close();
+    }
+
+    /** Counts a whole request while it is served, or with a negative size its end. */
+    void serve(long bytes) {
+        if (!closed) {
+            count(bytes);
+        }
+    }
+
+    private void count(long moreBytes) {
+        requestBytes += moreBytes;
+        clientRequests.addAndGet(moreBytes);
+        memory.countRequests(moreBytes);
+        move(moreBytes);
     }
 
     /** Notes a request whose body, unlike that of gRPC, is one message whatever its bytes are. */
@@ -76,11 +111,8 @@ final class ConnectionAccount implements MessageMemory.Holder {
         long before = request.memoryBytes();
         long bytes = request.add(data);
         long more = request.memoryBytes() - before;
-        boolean full =
-                memory.usedBytes() >= memory.bytesMax()
-                        || clientRequests.get() >= memory.bytesMax() / 2;
-        clientRequests.addAndGet(more);
-        move(more);
+        boolean full = memory.isFull() || clientRequests.get() >= memory.bytesMax() / 2;
+        count(more);
         if (full && more > 0 && bytes > SMALL_BYTES) {
             memory.refused();
             end(stream);
@@ -100,8 +132,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
     boolean end(int stream) {
         UnfinishedMessage request = requests.remove(stream);
         if (request != null) {
-            clientRequests.addAndGet(-request.memoryBytes());
-            move(-request.memoryBytes());
+            count(-request.memoryBytes());
         }
         return request != null;
     }
@@ -120,7 +151,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
     void move(long bytes) {
         hold(bytes);
         moved += Math.abs(bytes);
-        if (moved >= PROGRESS_BYTES) {
+        if (moved >= Math.max(PROGRESS_BYTES, held.bytes() / PROGRESS_FRACTION)) {
             progressed();
         }
     }
@@ -133,7 +164,8 @@ final class ConnectionAccount implements MessageMemory.Holder {
     /** The released memory is reported only after the connection has closed. */
     private void close() {
         closed = true;
-        requests.values().forEach(request -> clientRequests.addAndGet(-request.memoryBytes()));
+        clientRequests.addAndGet(-requestBytes);
+        memory.countRequests(-requestBytes);
         requests.clear();
         memory.remove(this);
         held.close();

@@ -22,6 +22,8 @@ public record ConnectionLimits(
     /** Calls that a connection may always have open, even if its client reads no responses. */
     public static final int UNREAD_CALLS_MAX = 100;
 
+    private static final int CONNECTIONS_MIN = 10_000;
+    private static final int HEAP_BYTES_PER_CONNECTION = 128 << 10;
     private static final int OPEN_CALLS_MIN = 10_000;
 
     /** Heap for each call that may be open. A call takes less than a tenth of it while it waits. */
@@ -36,6 +38,13 @@ public record ConnectionLimits(
                 || overheadBytesPerSecond < 1) {
             throw new IllegalArgumentException("every limit of connections must be positive");
         }
+    }
+
+    /** The default for {@link #connectionsMax} with a heap of that size. */
+    public static int connectionsMax(long heapBytes) {
+        return (int)
+                Math.min(
+                        Integer.MAX_VALUE, CONNECTIONS_MIN + heapBytes / HEAP_BYTES_PER_CONNECTION);
     }
 
     /** The default for {@link #openCallsMax} with a heap of that size. */

@@ -39,6 +39,9 @@ final class Http2Calls extends Http2FrameListenerDecorator {
     /** What the headers of a call have been allowed. */
     private final Http2Connection.PropertyKey headerBytes;
 
+    /** Most clients send the same one with each call. */
+    private CharSequence readableAuthority = "";
+
     private Http2Calls(
             Http2ConnectionHandler http2,
             ClientConnections clients,
@@ -94,6 +97,14 @@ final class Http2Calls extends Http2FrameListenerDecorator {
         }
         guard.allow(bytes);
         http2.connection().stream(id).setProperty(headerBytes, bytes);
+        CharSequence authority = headers.authority();
+        if (authority != null && !authority.equals(readableAuthority)) {
+            if (RequestedHost.isReadable(authority)) {
+                readableAuthority = authority;
+            } else {
+                headers.authority(RequestedHost.mended(authority));
+            }
+        }
         // Only the headers at the beginning of a call have a method.
         if (clients.openCalls() > clients.limits().openCallsMax()
                 && http2.connection().numActiveStreams() > ALWAYS_ALLOWED

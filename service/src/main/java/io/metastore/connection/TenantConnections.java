@@ -1,17 +1,20 @@
 package io.metastore.connection;
 
 import io.metastore.node.kv.MessageMemory;
-import io.metastore.node.limits.TenantProposer;
+import io.metastore.turns.Budget;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The connections of one tenant's own clients. Any thread. */
 public final class TenantConnections {
@@ -23,14 +26,55 @@ public final class TenantConnections {
 
     private final ClientConnections clients;
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
+
+    /** Those that have not signed in, with their IP addresses. */
+    private final Map<Channel, String> strangers = new ConcurrentHashMap<>();
+
     private final AtomicInteger count;
+    private final MessageMemory memory;
+    private final Supplier<String> tenant;
 
     /**
-     * @param count is kept at the number of the connections
+     * @param count is kept at the number of the connections that count for the tenant
+     * @param memory the tenant's part
      */
-    public TenantConnections(ClientConnections clients, AtomicInteger count) {
+    public TenantConnections(
+            ClientConnections clients,
+            AtomicInteger count,
+            MessageMemory memory,
+            Supplier<String> tenant) {
         this.clients = clients;
         this.count = count;
+        this.memory = memory;
+        this.tenant = tenant;
+    }
+
+    /** Whether its client has shown that it belongs to the tenant. */
+    public boolean counts(Channel channel) {
+        return open.contains(channel);
+    }
+
+    /**
+     * Adds one whose client has not signed in. Returns false if it has too many calls. Event loop
+     * of the connection.
+     */
+    public boolean addStranger(Channel channel, String address) {
+        if (strangers.putIfAbsent(channel, address) == null) {
+            clients.strangers.add(channel, address);
+            channel.closeFuture().addListener(closed -> removeStranger(channel));
+        }
+        return clients.strangers.admitCall(channel);
+    }
+
+    private void removeStranger(Channel channel) {
+        String address = strangers.remove(channel);
+        if (address != null) {
+            clients.strangers.remove(channel, address);
+        }
+    }
+
+    private List<Channel> all() {
+        return Stream.concat(strangers.keySet().stream(), open.stream()).distinct().toList();
     }
 
     /**
@@ -40,14 +84,20 @@ public final class TenantConnections {
         if (open.contains(channel)) {
             return true;
         }
-        if (count.incrementAndGet()
-                > Math.min(
-                        max,
-                        Math.max(1, clients.limits().connectionsMax() / TenantProposer.SHARES))) {
+        long allowed =
+                Math.min(max, Math.max(1, clients.limits().connectionsMax() / Budget.SHARES));
+        if (count.incrementAndGet() > allowed) {
             count.decrementAndGet();
             return false;
         }
+        clients.opened(
+                count.get(),
+                allowed,
+                allowed == max ? "connections" : ClientLimit.CONNECTIONS.title(),
+                tenant);
         open.add(channel);
+        removeStranger(channel);
+        ClientPipeline.moveTo(channel, memory);
         channel.closeFuture()
                 .addListener(
                         closed -> {
@@ -57,28 +107,21 @@ public final class TenantConnections {
         return true;
     }
 
-    /**
-     * Whether they have their whole share of the open calls, or of the memory for messages. Cheap
-     * while the member has room.
-     */
+    /** Whether they have their whole share of the open calls. Cheap while the member has room. */
     public boolean haveTheirShare() {
-        int calls = clients.limits().openCallsMax() / TenantProposer.SHARES;
-        MessageMemory memory = clients.memory.get();
-        long bytes = memory.bytesMax() / TenantProposer.SHARES;
-        return (clients.openCalls() > calls
-                        && open.stream().mapToLong(TenantConnections::calls).sum() > calls)
-                || (memory.usedBytes() > bytes
-                        && open.stream().mapToLong(ClientPipeline::heldBytes).sum() > bytes);
+        int calls = clients.limits().openCallsMax() / Budget.SHARES;
+        return clients.openCalls() > calls
+                && open.stream().mapToLong(TenantConnections::calls).sum() > calls;
     }
 
     /** Another event loop may be changing it, so it is an estimate. */
-    private static long calls(Channel channel) {
+    static long calls(Channel channel) {
         Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
         return http2 == null ? 0 : http2.connection().numActiveStreams();
     }
 
     public boolean contains(Channel channel) {
-        return open.contains(channel);
+        return open.contains(channel) || strangers.containsKey(channel);
     }
 
     /**
@@ -87,7 +130,7 @@ public final class TenantConnections {
      * @param told runs when all have been asked
      */
     public void sendAway(Runnable told) {
-        List<Channel> all = List.copyOf(open);
+        List<Channel> all = all();
         var left = new AtomicInteger(all.size());
         for (Channel channel : all) {
             channel.eventLoop()
@@ -125,7 +168,7 @@ public final class TenantConnections {
 
     /** Closes them at once, with all their calls. */
     public void close() {
-        open.forEach(ClientPipeline::drop);
+        all().forEach(ClientPipeline::drop);
     }
 
     /** Closes a connection whose client is being told why. */

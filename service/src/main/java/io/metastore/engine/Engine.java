@@ -21,6 +21,31 @@ public interface Engine extends View, AutoCloseable {
     }
 
     /**
+     * A snapshot that stays open for as long as a client takes to read it.
+     *
+     * @param end runs on any thread when it holds too much memory. It must not block, and must get
+     *     the snapshot closed
+     */
+    default Snapshot slowSnapshot(Runnable end) {
+        return snapshot();
+    }
+
+    /** The most memory that such snapshots hold besides the newest state. */
+    default long oldStatesBytes() {
+        return 0;
+    }
+
+    /** The part of {@link #sizeInUseBytes} that belongs to "default". */
+    default long defaultBytes() {
+        return sizeInUseBytes();
+    }
+
+    /**
+     * Releases the space of a removed tenant, whose rows have been deleted. Does not wait for that.
+     */
+    default void release(int tenant) {}
+
+    /**
      * Replaces the whole state in one step. Readers see the old state until the new one is
      * complete. Open snapshots do not change.
      *

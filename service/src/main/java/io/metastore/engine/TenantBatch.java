@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The part of a batch that belongs to one tenant. It keeps the {@link TenantUsage} up. */
 public final class TenantBatch extends TenantView implements WriteBatch {
-    /** What a version takes besides its record, in all keyspaces together. */
+    /** Below level 8, what a version counts besides its record. */
     private static final int VERSION_BYTES = 200;
 
     /** The same for a lease, a user or a role. */
@@ -16,6 +16,7 @@ public final class TenantBatch extends TenantView implements WriteBatch {
     private final TenantUsage before;
     private long bytes;
     private long keys;
+    private long storedBytes;
 
     /** The key that was read last. A write of it usually follows. */
     private byte @Nullable [] lastKey;
@@ -32,6 +33,7 @@ public final class TenantBatch extends TenantView implements WriteBatch {
         before = TenantUsage.require(batch, number);
         bytes = before.bytes();
         keys = before.keys();
+        storedBytes = before.storedBytes();
     }
 
     @Override
@@ -67,20 +69,26 @@ public final class TenantBatch extends TenantView implements WriteBatch {
             case LATEST -> {
                 boolean existed =
                         Arrays.equals(key, lastKey) ? lastExists : get(keyspace, key) != null;
-                keys += (value == null ? 0 : 1) - (existed ? 1 : 0);
+                int more = (value == null ? 0 : 1) - (existed ? 1 : 0);
+                keys += more;
+                storedBytes += more == 0 ? 0 : more * TenantUsage.rowBytes(keyspace, key, 0);
                 lastKey = null;
             }
             // A version is never replaced.
-            case HISTORY ->
-                    bytes +=
-                            value == null
-                                    ? -size(get(keyspace, key), VERSION_BYTES)
-                                    : size(value, VERSION_BYTES);
-            case LEASE, AUTH ->
-                    bytes +=
-                            size(value, key.length + ROW_BYTES)
-                                    - size(get(keyspace, key), key.length + ROW_BYTES);
-            default -> {}
+            case HISTORY, INDEX ->
+                    replace(keyspace, key, value == null ? get(keyspace, key) : null, value);
+            default -> replace(keyspace, key, get(keyspace, key), value);
+        }
+    }
+
+    private void replace(
+            Keyspace keyspace, byte[] key, byte @Nullable [] old, byte @Nullable [] value) {
+        storedBytes +=
+                (value == null ? 0 : TenantUsage.rowBytes(keyspace, key, value.length))
+                        - (old == null ? 0 : TenantUsage.rowBytes(keyspace, key, old.length));
+        if (keyspace != Keyspace.INDEX && keyspace != Keyspace.META) {
+            int overhead = keyspace == Keyspace.HISTORY ? VERSION_BYTES : key.length + ROW_BYTES;
+            bytes += size(value, overhead) - size(old, overhead);
         }
     }
 
@@ -92,8 +100,9 @@ public final class TenantBatch extends TenantView implements WriteBatch {
      * Stores the usage, for a caller that commits the batch of the cluster. No write may follow.
      */
     public void end() {
-        if (bytes != before.bytes() || keys != before.keys()) {
-            new TenantUsage(bytes, keys).write(batch, number);
+        var after = new TenantUsage(bytes, keys, storedBytes, before.count());
+        if (!after.equals(before)) {
+            after.write(batch, number);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.metastore.engine;
 
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,19 +11,30 @@ import org.jspecify.annotations.Nullable;
 public final class TenantEngine extends TenantView implements Engine {
     private final Engine cluster;
     private final Runnable flush;
+    private final BooleanSupplier hasLedger;
+
+    public TenantEngine(Engine cluster, int number, Runnable flush) {
+        this(cluster, number, flush, () -> true);
+    }
 
     /**
      * @param flush stands for {@link Engine#flush}, so that many tenants can share one
+     * @param hasLedger whether the cluster has level 8
      */
-    public TenantEngine(Engine cluster, int number, Runnable flush) {
+    public TenantEngine(Engine cluster, int number, Runnable flush, BooleanSupplier hasLedger) {
         super(cluster, number);
         this.cluster = cluster;
         this.flush = flush;
+        this.hasLedger = hasLedger;
+    }
+
+    public int number() {
+        return number;
     }
 
     /** Zeros after the removal. */
     public TenantUsage usage() {
-        return Objects.requireNonNullElse(TenantUsage.read(cluster, number), new TenantUsage(0, 0));
+        return Objects.requireNonNullElse(TenantUsage.read(cluster, number), TenantUsage.NONE);
     }
 
     @Override
@@ -46,6 +58,11 @@ public final class TenantEngine extends TenantView implements Engine {
     @Override
     public Snapshot snapshot() {
         return partOf(cluster.snapshot());
+    }
+
+    @Override
+    public Snapshot slowSnapshot(Runnable end) {
+        return partOf(cluster.slowSnapshot(end));
     }
 
     @Override
@@ -79,7 +96,8 @@ public final class TenantEngine extends TenantView implements Engine {
 
     @Override
     public long sizeBytes() {
-        return usage().bytes();
+        TenantUsage usage = usage();
+        return usage.isCounted() && hasLedger.getAsBoolean() ? usage.storedBytes() : usage.bytes();
     }
 
     @Override

@@ -53,7 +53,11 @@ public final class TenantSweep {
                     task,
                     Objects.requireNonNull(Keyspace.ofId(progress[0])),
                     Arrays.copyOfRange(progress, 1, progress.length));
+            boolean done = batch.get(Keyspace.TENANT_META, task) == null;
             batch.commit();
+            if (done) {
+                engine.release(ByteBuffer.wrap(progress).getInt(1));
+            }
             return true;
         }
     }

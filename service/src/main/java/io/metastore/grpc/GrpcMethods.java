@@ -2,24 +2,12 @@ package io.metastore.grpc;
 
 import io.grpc.BindableService;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.metastore.api.EtcdError;
-import io.metastore.api.admin.AdminGrpc;
-import io.metastore.api.etcdserverpb.AuthGrpc;
-import io.metastore.api.etcdserverpb.ClusterGrpc;
-import io.metastore.api.etcdserverpb.KVGrpc;
-import io.metastore.api.etcdserverpb.LeaseGrpc;
-import io.metastore.api.etcdserverpb.MaintenanceGrpc;
-import io.metastore.api.etcdserverpb.WatchGrpc;
-import io.metastore.api.healthpb.HealthGrpc;
-import io.metastore.api.raftkv.RaftKVServiceGrpc;
-import io.metastore.api.v3electionpb.ElectionGrpc;
-import io.metastore.api.v3lockpb.LockGrpc;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.grpc.interceptor.CallSpans;
 import io.metastore.grpc.transport.GrpcRoute;
@@ -27,6 +15,7 @@ import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
 import io.metastore.node.access.Callers;
+import io.metastore.node.access.RequestRow;
 import io.quarkus.grpc.reflection.service.ReflectionServiceV1;
 import io.quarkus.grpc.reflection.service.ReflectionServiceV1alpha;
 import io.vertx.core.http.HttpServerRequest;
@@ -35,9 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The gRPC methods of the tenant "default", and what each other tenant has in their place. Any
@@ -46,52 +32,6 @@ import java.util.stream.Stream;
 public final class GrpcMethods {
     /** Allowance for the size of a message beyond the maximum request size. */
     private static final int MESSAGE_OVERHEAD_BYTES = 512 * 1024;
-
-    /** They know no data. */
-    private static final Set<String> SHARED_SERVICES =
-            Set.of(
-                    HealthGrpc.SERVICE_NAME,
-                    "grpc.reflection.v1.ServerReflection",
-                    "grpc.reflection.v1alpha.ServerReflection");
-
-    private static final Set<String> TENANT_SERVICES =
-            Set.of(
-                    KVGrpc.SERVICE_NAME,
-                    WatchGrpc.SERVICE_NAME,
-                    LeaseGrpc.SERVICE_NAME,
-                    AuthGrpc.SERVICE_NAME,
-                    LockGrpc.SERVICE_NAME,
-                    ElectionGrpc.SERVICE_NAME,
-                    RaftKVServiceGrpc.SERVICE_NAME);
-
-    /** A method that is not listed is only for the administrator, and concerns the cluster. */
-    private static final Set<String> TENANT_METHODS =
-            names(
-                    ClusterGrpc.getMemberListMethod(),
-                    MaintenanceGrpc.getStatusMethod(),
-                    MaintenanceGrpc.getAlarmMethod(),
-                    MaintenanceGrpc.getDefragmentMethod(),
-                    MaintenanceGrpc.getHashMethod(),
-                    MaintenanceGrpc.getHashKVMethod(),
-                    MaintenanceGrpc.getSnapshotMethod(),
-                    AdminGrpc.getVersionMethod(),
-                    AdminGrpc.getSearchMethod(),
-                    AdminGrpc.getAddIndexMethod(),
-                    AdminGrpc.getListIndexesMethod(),
-                    AdminGrpc.getRemoveIndexMethod(),
-                    AdminGrpc.getTopMethod(),
-                    AdminGrpc.getTopSpaceMethod(),
-                    AdminGrpc.getRevisionAtMethod(),
-                    AdminGrpc.getRevisionTimesMethod(),
-                    AdminGrpc.getStandbyStatusMethod(),
-                    AdminGrpc.getReportBackupMethod());
-
-    /** In a tenant, the administrator also has these. */
-    private static final Set<String> IMPORTS =
-            names(AdminGrpc.getChangeModeMethod(), AdminGrpc.getImportChangesMethod());
-
-    /** The administrator signs in at "default". */
-    private static final String SIGN_IN = AuthGrpc.getAuthenticateMethod().getFullMethodName();
 
     private final Node node;
     private final List<ServerInterceptor> interceptors;
@@ -117,12 +57,6 @@ public final class GrpcMethods {
                 served.stream()
                         .map(service -> ServerInterceptors.intercept(service, interceptors))
                         .toList();
-    }
-
-    private static Set<String> names(MethodDescriptor<?, ?>... methods) {
-        return Stream.of(methods)
-                .map(MethodDescriptor::getFullMethodName)
-                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Those of "default", with their interceptors. */
@@ -162,15 +96,12 @@ public final class GrpcMethods {
             ServerServiceDefinition.Builder chosen = ServerServiceDefinition.builder(serviceName);
             for (ServerMethodDefinition<?, ?> method : service.getMethods()) {
                 String name = method.getMethodDescriptor().getFullMethodName();
-                boolean ofTenant =
-                        TENANT_SERVICES.contains(serviceName) || TENANT_METHODS.contains(name);
-                if (entered
-                        ? (ofTenant && !SIGN_IN.equals(name)) || IMPORTS.contains(name)
-                        : ofTenant) {
+                RequestRow type = CallRules.typeOf(method.getMethodDescriptor());
+                if (type.isOfTenant(entered)) {
                     chosen.addMethod(Objects.requireNonNull(own.get(name), name));
                 } else {
                     ServerMethodDefinition<?, ?> other =
-                            entered || SHARED_SERVICES.contains(serviceName)
+                            entered || type.audience() == RequestRow.Audience.ANYBODY
                                     ? method
                                     : refused(method);
                     chosen.addMethod(other);

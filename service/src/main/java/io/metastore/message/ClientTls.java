@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.Objects;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,21 @@ public final class ClientTls {
     private static final AttributeKey<SSLSession> TRUSTED =
             AttributeKey.valueOf(ClientTls.class.getName());
 
+    private static final AttributeKey<String> NAME = AttributeKey.valueOf(ClientTls.class, "name");
+
     private ClientTls() {}
+
+    /**
+     * The host name in the handshake of this connection, even if its session is resumed. Empty for
+     * none.
+     */
+    public static String serverName(Channel channel) {
+        return Objects.requireNonNullElse(channel.attr(NAME).get(), "");
+    }
+
+    public static void named(Channel channel, String serverName) {
+        channel.attr(NAME).set(serverName);
+    }
 
     public static boolean isOn(HttpServerRequest request) {
         return session(VertxInternals.channel(request)) != null;

@@ -10,9 +10,10 @@ import io.metastore.member.Identity;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.UnavailableException;
 import io.metastore.node.admission.Alarms;
+import io.metastore.node.admission.Allowances;
+import io.metastore.node.admission.HeapShares;
 import io.metastore.node.disk.DirectoryFigures;
 import io.metastore.node.health.MemberHealth;
-import io.metastore.node.index.IndexMemory;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MemberPublisher;
@@ -37,6 +38,7 @@ import io.metastore.node.traffic.Traffic;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.Consensus;
 import io.metastore.raft.ConsensusStatus;
+import io.metastore.turns.Budget;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -61,7 +63,9 @@ public final class Node implements AutoCloseable {
 
     final ApplyMeter meter;
     final Traffic traffic = new Traffic();
-    final IndexMemory indexMemory;
+    final Budget indexMemory;
+    final Budget watchMemory =
+            new Budget(() -> HeapShares.watchBytes(Runtime.getRuntime().maxMemory()));
     private final NodeStats stats;
 
     private final MessageMemory messages;
@@ -125,9 +129,15 @@ public final class Node implements AutoCloseable {
                         settings.consensus().directory(),
                         settings.stateDirectory(),
                         environment.wallMillis());
-        indexMemory = new IndexMemory(() -> settings.values().whole("index-memory-bytes"));
+        indexMemory =
+                new Budget(
+                        () ->
+                                HeapShares.indexBytes(
+                                        settings.values().whole("index-memory-bytes"),
+                                        Runtime.getRuntime().maxMemory()));
         tenant = new Tenant(this, stores);
         tenants = new Tenants(this);
+        tenant.guards().includeTenants(tenants::countedBytes);
         // The administrator may have watchers in each.
         stores.auth()
                 .onChange(
@@ -136,6 +146,7 @@ public final class Node implements AutoCloseable {
         stores.alarms().onChange(this::alarmsChanged);
         checks = new DataChecks(this);
         services = NodeServices.of(this);
+        services.upgrades().tellObstaclesOfLedger(tenants::obstaclesOfLedger);
         measure(environment.meters());
         // From then on, clients may ask for the revision of an earlier time.
         ready =
@@ -168,7 +179,20 @@ public final class Node implements AutoCloseable {
 
         stats.measure(meters);
         messages.measure(meters);
-        indexMemory.measure(meters);
+        meters.gauge(
+                "metastore_index_memory_bytes", "Memory of all indexes.", indexMemory::usedBytes);
+        meters.gauge(
+                "metastore_index_memory_limit_bytes",
+                "The limit of that memory.",
+                indexMemory::limitBytes);
+        meters.gauge(
+                "metastore_watch_memory_bytes",
+                "Memory for long keys of watchers, and for events that wait for clients who do not read.",
+                watchMemory::usedBytes);
+        meters.gauge(
+                "metastore_watch_memory_limit_bytes",
+                "The limit of that memory.",
+                watchMemory::limitBytes);
         directories.measure(meters);
         replication.disk().measure(meters);
         leadership().measure(meters);
@@ -179,6 +203,18 @@ public final class Node implements AutoCloseable {
         services.upgrades().measure(meters);
         tenants.measure(meters);
         tenant.measure(tenants.sums.including(meters));
+    }
+
+    Allowances.Member allowances() {
+        long writeBytesMax =
+                Math.max(
+                        messages.bytesMax() / Budget.SHARES,
+                        2L * settings.proposals().requestBytesMax());
+        return new Allowances.Member(
+                identity().memberId(),
+                writeBytesMax,
+                Runtime.getRuntime().maxMemory(),
+                () -> tenant().guards());
     }
 
     boolean isRecovering() {

@@ -19,19 +19,20 @@ import io.metastore.node.access.LeaseLookup;
 import io.metastore.node.access.MemberGate;
 import io.metastore.node.access.Pacing;
 import io.metastore.node.admission.Alarms;
+import io.metastore.node.admission.Allowances;
 import io.metastore.node.admission.SpaceGuards;
 import io.metastore.node.auth.Authentication;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.Restorer;
 import io.metastore.node.browse.StateReader;
 import io.metastore.node.browse.TimeService;
-import io.metastore.node.index.IndexMemory;
 import io.metastore.node.index.IndexService;
 import io.metastore.node.index.Indexes;
 import io.metastore.node.kv.KvReader;
 import io.metastore.node.kv.KvService;
 import io.metastore.node.kv.KvWriter;
 import io.metastore.node.kv.LargeResponseWarning;
+import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.RepeatableWrites;
 import io.metastore.node.kv.ResponseBuilder;
 import io.metastore.node.kv.WatchPages;
@@ -41,7 +42,7 @@ import io.metastore.node.lease.LeasePages;
 import io.metastore.node.lease.LeaseReader;
 import io.metastore.node.lease.LeaseService;
 import io.metastore.node.limits.TenantCounts;
-import io.metastore.node.limits.TenantProposer;
+import io.metastore.node.limits.TenantPacing;
 import io.metastore.node.lock.ElectionService;
 import io.metastore.node.lock.LockEnvironment;
 import io.metastore.node.lock.LockPages;
@@ -66,8 +67,10 @@ import io.metastore.node.state.StateSnapshots;
 import io.metastore.node.state.Stores;
 import io.metastore.node.top.SpaceService;
 import io.metastore.node.traffic.Traffic;
+import io.metastore.turns.Budget;
 import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
+import io.metastore.watch.WatchTime;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
@@ -85,6 +88,8 @@ public final class Tenant {
      * changes.
      */
     static final long LEASE_TICK_MILLIS = 250;
+
+    private static final int IMPORT_BYTES_MIN = 64 << 10;
 
     final MemberGate gate;
     final Headers headers;
@@ -138,7 +143,11 @@ public final class Tenant {
         this.scope = scope;
         settings = node.settings;
         environment = scope == null ? node.environment : scope.environment();
-        proposer = scope == null ? node.proposals() : scope.proposer(stores);
+        proposer =
+                new Allowances(
+                        scope == null ? node.proposals() : scope.proposer(stores),
+                        stores,
+                        node.allowances());
         traffic = scope == null ? node.traffic : new Traffic(node.traffic, this::name);
         Replication log = node.replication;
         reads = log.reads();
@@ -176,7 +185,7 @@ public final class Tenant {
                 new Waiters(
                         scope == null
                                 ? waitersMax
-                                : () -> Math.max(1, waitersMax.getAsInt() / TenantProposer.SHARES));
+                                : () -> Math.max(1, waitersMax.getAsInt() / Budget.SHARES));
         watches = createWatchHub();
         applier = new Applier(stores.state(), headers, watches::isPrevKvWanted);
         stores.auth().onChange(watches::permissionsChanged);
@@ -202,7 +211,7 @@ public final class Tenant {
                 new StateReader(
                         stores.keys(),
                         reads,
-                        new ResponseBuilder(node.messages(), environment.executors().browsing()),
+                        new ResponseBuilder(messages(), environment.executors().browsing()),
                         node.guard);
         callers = createCallers();
         kv = createKv();
@@ -246,9 +255,17 @@ public final class Tenant {
 
     private WatchHub createWatchHub() {
         var random = new SplittableRandom(environment.randomLongs().getAsLong());
-        var replays = new WatchPages(node.messages(), environment.executors().replays());
+        var replays = new WatchPages(messages(), environment.executors().replays());
         return new WatchHub(
-                new WatchEnvironment(stores.history(node.guard), headers, replays, random),
+                new WatchEnvironment(
+                        stores.history(node.guard),
+                        headers,
+                        replays,
+                        random,
+                        scope == null
+                                ? node.watchMemory.part(1, () -> Long.MAX_VALUE)
+                                : node.watchMemory.part(Budget.SHARES, () -> Long.MAX_VALUE),
+                        scope == null ? WatchTime.FREE : scope.watchTime()),
                 settings.watches(),
                 stores.keys().revision());
     }
@@ -313,7 +330,7 @@ public final class Tenant {
     }
 
     private KvService createKv() {
-        var responses = new ResponseBuilder(node.messages(), environment.executors().workers());
+        var responses = new ResponseBuilder(messages(), environment.executors().workers());
         return new KvService(
                 new KvReader(stores.keys(), responses, node.guard, headers, node.stats()),
                 new KvWriter(
@@ -328,11 +345,10 @@ public final class Tenant {
     }
 
     private Indexes createIndexes() {
-        IndexMemory memory =
+        Budget memory =
                 scope == null
                         ? node.indexMemory.part(1, () -> Long.MAX_VALUE)
-                        : node.indexMemory.part(
-                                TenantProposer.SHARES, () -> limits().getQuotaBytes());
+                        : node.indexMemory.part(Budget.SHARES, () -> limits().getQuotaBytes());
         return new Indexes(
                 stores.keys(), stores.state().indexes(), memory, node.guard, environment);
     }
@@ -355,13 +371,21 @@ public final class Tenant {
     private StandbyService createStandby() {
         var status =
                 new StandbyStatus(
-                        stores,
-                        this::siteId,
-                        settings.proposals().requestBytesMax(),
-                        environment.wallMillis());
+                        stores, this::siteId, this::importBytesMax, environment.wallMillis());
         status.logTo(environment.events(), node::isRecovering);
         return new StandbyService(
                 status, proposer, reads, guards.admission(), environment.randomLongs());
+    }
+
+    private int importBytesMax() {
+        long perSecond =
+                scope == null
+                        ? Long.MAX_VALUE
+                        : TenantPacing.IMPORT_FACTOR * limits().getWriteBytesPerSecond();
+        return (int)
+                Math.min(
+                        settings.proposals().requestBytesMax(),
+                        Math.max(IMPORT_BYTES_MIN, perSecond));
     }
 
     void measure(Meters meters) {
@@ -438,6 +462,11 @@ public final class Tenant {
     /** Whether its clients must sign in. */
     public boolean hasAuthentication() {
         return stores.auth().state().isEnabled();
+    }
+
+    /** The memory for its requests and responses. */
+    public MessageMemory messages() {
+        return scope == null ? node.messages() : scope.messages;
     }
 
     /** What it sees of the members. */

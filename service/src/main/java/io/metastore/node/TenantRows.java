@@ -2,10 +2,12 @@ package io.metastore.node;
 
 import io.metastore.engine.Engine;
 import io.metastore.engine.TenantSweep;
+import io.metastore.engine.TenantUsage;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.TaskScheduler;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The work on the engine that all tenants share: one flush for many compactions, and deleting the
@@ -21,12 +23,14 @@ final class TenantRows {
     private final TaskScheduler thread;
     private final Consumer<Throwable> failed;
     private final AtomicBoolean flushing = new AtomicBoolean();
+    private final LongSupplier randomLongs;
     private boolean sweeping;
 
     TenantRows(Engine engine, NodeEnvironment environment) {
         this.engine = engine;
         thread = environment.compaction();
         failed = environment.events()::failed;
+        randomLongs = environment.randomLongs();
     }
 
     /** An engine on disk releases space only once the deletions are written. */
@@ -38,6 +42,14 @@ final class TenantRows {
                         flushing.set(false);
                         engine.flush();
                     });
+        }
+    }
+
+    /** Counts the rows of a tenant if a program of level 7 has written them last. */
+    void count(int tenant) {
+        TenantUsage usage = TenantUsage.read(engine, tenant);
+        if (usage != null && !usage.isCounted()) {
+            later(0, () -> TenantUsage.count(engine, tenant, randomLongs.getAsLong()));
         }
     }
 

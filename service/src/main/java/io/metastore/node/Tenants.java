@@ -6,14 +6,20 @@ import io.metastore.apply.Applier;
 import io.metastore.apply.EntryResult;
 import io.metastore.command.Command;
 import io.metastore.command.TenantChange;
+import io.metastore.command.TenantOutcome;
 import io.metastore.command.TenantRecord;
+import io.metastore.engine.TenantUsage;
+import io.metastore.log.LogLine;
 import io.metastore.metrics.Meters;
-import io.metastore.node.limits.TenantProposer;
+import io.metastore.node.maintenance.BackupService;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.state.EntryApplier;
+import io.metastore.node.state.TenantTimes;
 import io.metastore.peer.TenantLoadsResponse;
 import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantRules;
+import io.metastore.text.ByteSize;
+import io.metastore.turns.Budget;
 import io.metastore.watch.WatchLimits;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,7 +31,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +44,8 @@ public final class Tenants {
 
     /** How long the data of a tenant stays after it has moved to another cluster. */
     private static final long GONE_SECONDS = 86_400;
+
+    private static final int SLACK_FRACTION = 8;
 
     /** A register that has been committed, with its tenants. */
     public static final class Present {
@@ -79,7 +86,7 @@ public final class Tenants {
     final TenantSums sums = new TenantSums();
     private final Node node;
     private final TenantRows rows;
-    private final Semaphore backups;
+    private final BackupService.Permits backups;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private volatile Present present;
     private volatile NodeSettings settings;
@@ -91,7 +98,7 @@ public final class Tenants {
         this.node = node;
         settings = node.settings;
         rows = new TenantRows(node.stores.engine(), node.environment);
-        backups = new Semaphore(settings.values().count("max-concurrent-snapshots"));
+        backups = new BackupService.Permits(settings.values().count("max-concurrent-snapshots"));
         present = new Present(node.stores.tenants().register(), Map.of());
     }
 
@@ -172,12 +179,61 @@ public final class Tenants {
                                             .setIdSeed(tenant.getIdSeed()))
                             .setExpectedPlace(TenantPlace.GONE)
                             .setExpectedGeneration(tenant.getGeneration());
-            var unused =
-                    node.proposals()
-                            .submit(
-                                    Command.newBuilder().setTenantChange(change).build(),
-                                    Runnable::run);
+            node.proposals()
+                    .submitOwn(Command.newBuilder().setTenantChange(change), Runnable::run)
+                    .thenAccept(outcome -> discarded(tenant, (TenantOutcome) outcome));
         }
+    }
+
+    private void discarded(TenantRecord tenant, TenantOutcome outcome) {
+        LogLine line =
+                outcome.hasTenant()
+                        ? LogLine.info("removed what a tenant had left here when it moved away")
+                        : LogLine.warn(
+                                "cannot remove what a tenant has left here: "
+                                        + outcome.getReason());
+        node.environment.events().happened(line.detail("tenant", tenant.getName()));
+    }
+
+    /**
+     * What the tenants besides "default" count for the quota of the cluster. Little above a
+     * tenant's own quota does not, so that it fills no cluster.
+     */
+    long countedBytes() {
+        long sum = 0;
+        for (Tenant tenant : all()) {
+            long size = tenant.guards().stateBytes();
+            long quota = tenant.limits().getQuotaBytes();
+            sum += size > quota + quota / SLACK_FRACTION ? size : Math.min(size, quota);
+        }
+        return sum;
+    }
+
+    /**
+     * Why the cluster cannot go to the level at which tenants are charged for all that they store.
+     */
+    List<String> obstaclesOfLedger() {
+        List<String> obstacles = new ArrayList<>();
+        for (Tenant tenant : all()) {
+            TenantUsage usage = Objects.requireNonNull(tenant.scope).usage();
+            long quota = tenant.limits().getQuotaBytes();
+            if (!usage.isCounted()) {
+                obstacles.add(
+                        "the size of the tenant %s is still being counted: try again soon"
+                                .formatted(tenant.name()));
+            } else if (usage.storedBytes() >= quota
+                    && usage.bytes() < quota
+                    && tenant.record().getPlace() != TenantPlace.GONE) {
+                obstacles.add(
+                        "the tenant %1$s would be full, because it would count %2$s instead of %3$s: compact it, or raise its quota of %4$s with \"metastore tenant set %1$s --quota\""
+                                .formatted(
+                                        tenant.name(),
+                                        ByteSize.text(usage.storedBytes()),
+                                        ByteSize.text(usage.bytes()),
+                                        ByteSize.text(quota)));
+            }
+        }
+        return obstacles;
     }
 
     /** The load at this member. */
@@ -206,12 +262,13 @@ public final class Tenants {
     }
 
     /** An entry has been committed. */
-    void applied(EntryResult.Tenants result) {
+    void applied(EntryResult.Tenants result, TenantTimes times) {
         Register register = node.stores.tenants().register();
         for (EntryResult.Part part : result.parts()) {
             Tenant tenant = present.numbered(part.tenant());
             if (tenant != null && register.numbered(part.tenant()) != null) {
                 EntryApplier.publish(tenant.stores, tenant.watches(), part.result());
+                times.charge(part.tenant(), Objects.requireNonNull(tenant.scope).time::applied);
                 if (part.result().compacted()) {
                     tenant.maintenance().compaction().wake();
                 }
@@ -226,6 +283,7 @@ public final class Tenants {
     void stateReplaced() {
         for (Tenant tenant : all()) {
             if (node.stores.tenants().register().numbered(tenant.number()) != null) {
+                rows.count(tenant.number());
                 tenant.stores.state().reload();
                 tenant.watches().reset(tenant.revision());
                 tenant.maintenance().compaction().wake();
@@ -278,6 +336,7 @@ public final class Tenants {
     }
 
     private Tenant begin(TenantRecord record) {
+        rows.count(record.getNumber());
         var tenant =
                 new Tenant(
                         node,
@@ -297,8 +356,7 @@ public final class Tenants {
     private void limit(Tenant tenant) {
         TenantLimits limits = tenant.limits();
         WatchLimits member = settings.watches();
-        long watchers =
-                Math.min(limits.getWatchers(), member.watchersMax() / TenantProposer.SHARES);
+        long watchers = Math.min(limits.getWatchers(), member.watchersMax() / Budget.SHARES);
         tenant.watches().setLimits(member.withWatchersMax(crowded ? 1 : Math.max(1, watchers)));
         tenant.guards().setQuotaBytes(limits.getQuotaBytes());
         tenant.maintenance()

@@ -6,7 +6,6 @@ import io.metastore.node.Node;
 import io.metastore.node.Tenant;
 import io.metastore.node.access.Callers;
 import io.metastore.node.kv.KvService;
-import io.metastore.node.limits.TenantProposer;
 import io.metastore.rest.access.AuthenticationResource;
 import io.metastore.rest.access.RoleResource;
 import io.metastore.rest.access.UserResource;
@@ -48,6 +47,7 @@ import io.metastore.rest.routing.RouteTable;
 import io.metastore.rest.session.SessionResource;
 import io.metastore.rest.store.StoreEndpoints;
 import io.metastore.rest.txn.TxnEndpoints;
+import io.metastore.turns.Budget;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
@@ -141,11 +141,7 @@ public final class RestRoutes {
                                 ? member.certificateUsers()
                                 : tenant.record().getAuthoritiesCount() > 0,
                         member.requestBytesMax(),
-                        () ->
-                                Math.max(
-                                        1,
-                                        member.eventStreamsMax().getAsInt()
-                                                / TenantProposer.SHARES),
+                        () -> Math.max(1, member.eventStreamsMax().getAsInt() / Budget.SHARES),
                         member.storeAtRoot());
         browsers =
                 entered

@@ -66,6 +66,10 @@ public final class Register {
         return byHost.get(host);
     }
 
+    public boolean hasHosts() {
+        return !byHost.isEmpty();
+    }
+
     /** Whether a host name is that of a tenant, or has been. */
     public boolean isTenantHost(String host) {
         return byHost.containsKey(host) || formerHosts.contains(host);

@@ -1,4 +1,4 @@
-/** The queue in which clients take turns. */
+/** How clients share a member: the queue in which they take turns, and budgets of bytes. */
 @NullMarked
 package io.metastore.turns;
 

@@ -20,6 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param toRevision the last revision to read
  */
 record CatchUp(List<Member> members, long toRevision) {
+    /** The events of one read for all its watchers together, unless a single one has more. */
+    private static final int FAN_OUT_MAX = 1 << 18;
+
+    /** What an event takes in the lists of a watcher. */
+    private static final int LISTED_BYTES = 4;
+
     CatchUp {
         members = List.copyOf(members);
     }
@@ -54,16 +60,40 @@ record CatchUp(List<Member> members, long toRevision) {
 
     /** Reads one page. Called by {@link PageReads}. */
     Result read(History history, WatchLimits limits, AnswerRoom room) {
-        RangeIndex<Member> index = new RangeIndex<>();
-        members.forEach(member -> index.add(member.watcher().spec().range(), member));
-        var previous = new PreviousVersions(change -> wantsPrevious(index, change), room);
+        RangeIndex<Member> all = index();
+        var previous = new PreviousVersions(change -> wantsPrevious(all, change), room);
         HistoryPage page = history.read(request(limits), previous);
         if (page.nextRevision() <= fromRevision() || page.nextRevision() > toRevision + 1) {
             throw new IllegalStateException(
                     "history covered up to revision %d when asked for %d to %d"
                             .formatted(page.nextRevision(), fromRevision(), toRevision));
         }
-        return new Result(this, deliveries(page, index, limits), page.nextRevision());
+        // The others read it again.
+        CatchUp served = this;
+        RangeIndex<Member> index = all;
+        long events = events(page, index);
+        while (events > FAN_OUT_MAX && served.members.size() > 1) {
+            served = new CatchUp(members.subList(0, served.members.size() / 2), toRevision);
+            index = served.index();
+            events = events(page, index);
+        }
+        room.take(served.members.size() > 1 ? events * LISTED_BYTES : 0);
+        return new Result(served, deliveries(page, index, limits), page.nextRevision());
+    }
+
+    private RangeIndex<Member> index() {
+        RangeIndex<Member> index = new RangeIndex<>();
+        members.forEach(member -> index.add(member.watcher().spec().range(), member));
+        return index;
+    }
+
+    /** Counts little further than {@link #FAN_OUT_MAX}. */
+    private static long events(HistoryPage page, RangeIndex<Member> index) {
+        long[] events = {0};
+        for (int i = 0; i < page.changes().size() && events[0] <= FAN_OUT_MAX; i++) {
+            index.forEachMatch(page.changes().get(i).kv().getKey(), member -> events[0]++);
+        }
+        return events[0];
     }
 
     /** The same read for only its first watcher. */

@@ -1,6 +1,7 @@
 package io.metastore.watch;
 
 import io.metastore.api.mvccpb.Event;
+import io.metastore.turns.Budget;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +20,16 @@ final class Inbox {
     private final WatchLimits limits;
     private final WatchStats stats;
     private final Set<Watcher> unsynced = new LinkedHashSet<>();
+    private final Budget memory;
+
+    /**
+     * While its client does not read, its events count for the memory. Other streams share them,
+     * but only for a moment.
+     */
+    private boolean blocked;
+
+    private long blockedBytes;
+    private boolean ended;
     private List<Delivery> waiting = new ArrayList<>();
     private List<Delivery> taken = List.of();
     private long waitingBytes;
@@ -30,7 +41,8 @@ final class Inbox {
     private boolean progressScheduled;
     private long nextProgressNanos;
 
-    Inbox(WatchStream stream, WatchLimits limits, WatchStats stats) {
+    Inbox(WatchStream stream, WatchLimits limits, WatchStats stats, Budget memory) {
+        this.memory = memory;
         this.stream = stream;
         this.limits = limits;
         this.stats = stats;
@@ -53,7 +65,9 @@ final class Inbox {
             decidedRevision = revision;
             admitting =
                     waiting.size() + taken.size() < limits.bufferedResponsesMax()
-                            && waitingBytes + takenBytes < limits.bufferedBytesMax();
+                            && waitingBytes + takenBytes < limits.bufferedBytesMax()
+                            && !ended
+                            && (!blocked || memory.freeBytes() > 0);
         }
         return admitting;
     }
@@ -69,10 +83,46 @@ final class Inbox {
         delivery.add(revision, event);
         waitingBytes += delivery.bytes() - before;
         stats.eventsQueued(1);
+        if (blocked) {
+            count(waitingBytes + takenBytes);
+        }
+    }
+
+    /** Returns whether it has begun to hold memory. */
+    boolean block() {
+        if (blocked || ended) {
+            return false;
+        }
+        blocked = true;
+        count(waitingBytes + takenBytes);
+        return blockedBytes > 0;
+    }
+
+    long blockedBytes() {
+        return blockedBytes;
+    }
+
+    /** Its stream is about to end. */
+    void end() {
+        ended = true;
+        unblock();
+    }
+
+    private void unblock() {
+        blocked = false;
+        count(0);
+    }
+
+    private void count(long bytes) {
+        if (bytes != blockedBytes) {
+            memory.add(bytes - blockedBytes);
+            blockedBytes = bytes;
+        }
     }
 
     /** Returns the pending deliveries. Those returned by the previous call have been sent. */
     List<Delivery> take() {
+        unblock();
         settle(taken);
         for (Delivery delivery : waiting) {
             delivery.watcher().setOpenDelivery(null);
@@ -86,6 +136,7 @@ final class Inbox {
     }
 
     void clear() {
+        end();
         settle(taken);
         settle(waiting);
         taken = List.of();

@@ -4,6 +4,7 @@ import io.metastore.api.etcdserverpb.WatchResponse;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.function.IntPredicate;
 
 /**
  * The responses of a stream in the order in which they are sent. Belongs to its event loop. Events
@@ -16,8 +17,19 @@ final class Outbox {
     private final Deque<Runnable> whenSent = new ArrayDeque<>(1);
     private int answers;
 
-    Outbox(WatchSink sink) {
+    private final IntPredicate mayEncode;
+
+    /**
+     * @param mayEncode whether there is memory for a response of this size
+     */
+    Outbox(WatchSink sink, IntPredicate mayEncode) {
         this.sink = sink;
+        this.mayEncode = mayEncode;
+    }
+
+    /** Whether it has responses from the history. */
+    boolean hasPage() {
+        return !whenSent.isEmpty();
     }
 
     void add(WatchResponse response) {
@@ -66,11 +78,16 @@ final class Outbox {
      */
     boolean flush() {
         while (sink.isReady()) {
-            WatchResponse next = responses.poll();
+            WatchResponse next = responses.peek();
             if (next == null) {
                 answers = 0;
                 return true;
             }
+            // A page has reserved its memory.
+            if (!hasPage() && !mayEncode.test(next.getSerializedSize())) {
+                return false;
+            }
+            responses.remove();
             sink.send(next);
             runIfEmpty();
         }

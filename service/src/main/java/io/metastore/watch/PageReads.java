@@ -1,6 +1,7 @@
 package io.metastore.watch;
 
 import io.metastore.mvcc.AnswerRoom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -17,6 +18,16 @@ public interface PageReads {
      * @throws java.util.concurrent.RejectedExecutionException if the node stops
      */
     <T> CompletionStage<Held<T>> run(Function<AnswerRoom, T> read);
+
+    /** Whether there is memory for a live response of this size. */
+    default boolean hasRoom(long bytes) {
+        return true;
+    }
+
+    /** Completes on any thread when there is, with what releases it. Fails after a while. */
+    default CompletionStage<Runnable> awaitRoom(long bytes) {
+        return CompletableFuture.completedFuture(() -> {});
+    }
 
     /**
      * The result of a read.

@@ -1,6 +1,7 @@
 package io.metastore.watch;
 
 import io.metastore.mvcc.Change;
+import io.metastore.turns.Budget;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,14 +13,19 @@ import java.util.Set;
  * hub's lock, except for {@link #isPrevKvWanted}.
  */
 final class SyncedWatchers {
+    /** A revision may always have so many events for all watchers together, and two for each. */
+    static final int FAN_OUT_MIN = 1 << 16;
+
     private final RangeIndex<Watcher> index = new RangeIndex<>();
     private final WatchStats stats;
+    private final Budget memory;
     private long revision;
 
     /** The number of all watchers that want previous versions. Read without the lock. */
     private volatile int prevKvWatchers;
 
-    SyncedWatchers(WatchStats stats, long initialRevision) {
+    SyncedWatchers(WatchStats stats, Budget memory, long initialRevision) {
+        this.memory = memory;
         this.stats = stats;
         this.revision = initialRevision;
     }
@@ -49,7 +55,12 @@ final class SyncedWatchers {
         int start = 0;
         while (start < changes.size()) {
             int end = endOfRevision(changes, start);
-            publishRevision(changes.subList(start, end), touched);
+            List<Change> ofRevision = changes.subList(start, end);
+            if (fansOutTooFar(ofRevision)) {
+                touched.addAll(reset(ofRevision.get(0).revision()));
+            } else {
+                publishRevision(ofRevision, touched);
+            }
             start = end;
         }
         return touched;
@@ -81,6 +92,7 @@ final class SyncedWatchers {
     /** Adds a new watcher. It is unsynced if it starts in the past. */
     void add(Watcher watcher) {
         stats.addWatchers(1);
+        memory.add(WatcherSpec.keyBytes(watcher.spec().range()));
         watcher.inbox().countProgress(watcher.spec().progressNotify() ? 1 : 0);
         countPrevKv(watcher, 1);
         long start = watcher.spec().startRevision();
@@ -105,6 +117,7 @@ final class SyncedWatchers {
             return;
         }
         stats.addWatchers(-1);
+        memory.add(-WatcherSpec.keyBytes(watcher.spec().range()));
         watcher.inbox().countProgress(watcher.spec().progressNotify() ? -1 : 0);
         countPrevKv(watcher, -1);
     }
@@ -136,6 +149,22 @@ final class SyncedWatchers {
             end++;
         }
         return end;
+    }
+
+    /**
+     * Whether the watchers must read a revision from the history, because handing it to each would
+     * take too long.
+     */
+    private boolean fansOutTooFar(List<Change> changes) {
+        long max = FAN_OUT_MIN + 2 * stats.watchers();
+        if (changes.size() * stats.watchers() <= max) {
+            return false;
+        }
+        long[] events = {0};
+        for (int i = 0; i < changes.size() && events[0] <= max; i++) {
+            index.forEachMatch(changes.get(i).kv().getKey(), watcher -> events[0]++);
+        }
+        return events[0] > max;
     }
 
     private void publishRevision(List<Change> changes, Set<Inbox> touched) {

@@ -1,6 +1,7 @@
 package io.metastore.watch;
 
 import io.metastore.api.etcdserverpb.ResponseHeader;
+import io.metastore.turns.Budget;
 import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 
@@ -12,9 +13,21 @@ import java.util.random.RandomGenerator;
  *     compaction. Called on event loops
  * @param pageReads runs the reads of history
  * @param random spreads the progress notifications over time. Used under the hub's lock
+ * @param memory for long keys of watchers, and for the events of clients that do not read
  */
 public record WatchEnvironment(
         History history,
         LongFunction<ResponseHeader> headers,
         PageReads pageReads,
-        RandomGenerator random) {}
+        RandomGenerator random,
+        Budget memory,
+        WatchTime time) {
+    /** Without limits of memory or time. */
+    public WatchEnvironment(
+            History history,
+            LongFunction<ResponseHeader> headers,
+            PageReads pageReads,
+            RandomGenerator random) {
+        this(history, headers, pageReads, random, new Budget(() -> Long.MAX_VALUE), WatchTime.FREE);
+    }
+}

@@ -3,6 +3,8 @@ package io.metastore.watch;
 import io.metastore.api.EtcdError;
 import io.metastore.mvcc.Change;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,12 +32,12 @@ import java.util.function.Consumer;
  *
  * <p>Publishing revision r adds its events to the inboxes of synced watchers and sets R = r in one
  * step. If an inbox is full, its watchers become unsynced with C = r instead. So do watchers that
- * want previous versions, if the revision comes without them. A page of history that ends before
- * revision N moves C to N. If now C > R, the watcher becomes synced in the same step: it has read
- * everything published before that step, and gets everything published later through the index. So
- * there are no gaps and no duplicates, and the apply thread never waits. The stream preserves the
- * order: it empties its inbox before it appends a page, and the inbox gets no events for unsynced
- * watchers.
+ * want previous versions, if the revision comes without them, and all if it has too many events for
+ * them, or if their tenant has used up its time. A page of history that ends before revision N
+ * moves C to N. If now C > R, the watcher becomes synced in the same step: it has read everything
+ * published before that step, and gets everything published later through the index. So there are
+ * no gaps and no duplicates, and the apply thread never waits. The stream preserves the order: it
+ * empties its inbox before it appends a page, and the inbox gets no events for unsynced watchers.
  */
 public final class WatchHub implements AutoCloseable {
     private final Object lock = new Object();
@@ -51,7 +53,7 @@ public final class WatchHub implements AutoCloseable {
     public WatchHub(WatchEnvironment environment, WatchLimits limits, long initialRevision) {
         this.environment = environment;
         this.limits = limits;
-        this.watchers = new SyncedWatchers(stats, initialRevision);
+        this.watchers = new SyncedWatchers(stats, environment.memory(), initialRevision);
         this.compactRevision = environment.history().compactRevision();
     }
 
@@ -92,9 +94,13 @@ public final class WatchHub implements AutoCloseable {
      * @throws IllegalStateException if a revision is not greater than the one before
      */
     public void publish(List<Change> changes) {
+        boolean overdue = !changes.isEmpty() && environment.time().isOverdue();
         Set<Inbox> touched;
         synchronized (lock) {
-            touched = watchers.publish(changes);
+            touched =
+                    overdue
+                            ? watchers.reset(changes.get(changes.size() - 1).revision())
+                            : watchers.publish(changes);
             touched.removeIf(inbox -> !inbox.requestWakeUp());
         }
         touched.forEach(inbox -> inbox.stream().wakeUp());
@@ -237,6 +243,29 @@ public final class WatchHub implements AutoCloseable {
                     inbox.unsynced().isEmpty(),
                     synced(askedAbout),
                     mayRead ? CatchUp.next(inbox.unsynced(), watchers.revision(), limits) : null);
+        }
+    }
+
+    /**
+     * Notes that the client of a stream does not read. If the events of such streams take far too
+     * much memory, the one with most ends.
+     */
+    void blocked(Inbox inbox) {
+        WatchStream largest = null;
+        synchronized (lock) {
+            if (inbox.block()
+                    && environment.memory().usedBytes() / 2 > environment.memory().limitBytes()) {
+                largest =
+                        Collections.max(
+                                streams,
+                                Comparator.comparingLong(stream -> stream.inbox().blockedBytes()));
+                largest.inbox().end();
+            }
+        }
+        if (largest != null) {
+            stats.refused();
+            // Clients of etcd resume such a stream, and miss nothing.
+            largest.failLater(EtcdError.STOPPED);
         }
     }
 

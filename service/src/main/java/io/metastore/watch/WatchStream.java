@@ -62,14 +62,19 @@ public final class WatchStream {
     /** True until the stream has checked which watchers may continue. Set by any thread. */
     private volatile boolean permissionsChanged;
 
+    private boolean awaitingRoom;
+
+    /** Whether memory is reserved for the next response. */
+    private boolean encodable;
+
     private boolean closed;
 
     WatchStream(WatchHub hub, Wiring wiring) {
         this.hub = hub;
         this.limits = hub.limits();
         this.wiring = wiring;
-        this.inbox = new Inbox(this, limits, hub.stats());
-        this.outbox = new Outbox(wiring.sink());
+        this.inbox = new Inbox(this, limits, hub.stats(), hub.environment().memory());
+        this.outbox = new Outbox(wiring.sink(), this::mayEncode);
         this.responses = new WatchResponses(hub.environment().headers(), limits.fragmentBytesMax());
     }
 
@@ -201,7 +206,9 @@ public final class WatchStream {
         if (request.getWatchId() != 0 && watchers.isTaken(request.getWatchId())) {
             return WatchCancelReason.DUPLICATE_ID;
         }
-        if (watchers.size() >= hub.limits().watchersPerStreamMax()
+        long keyBytes = WatcherSpec.keyBytes(WatcherSpec.rangeOf(request));
+        if ((keyBytes > 0 && keyBytes > hub.environment().memory().freeBytes())
+                || watchers.size() >= hub.limits().watchersPerStreamMax()
                 || hub.stats().watchers() >= hub.limits().watchersMax()) {
             hub.stats().refused();
             return TOO_MANY_WATCHERS;
@@ -216,9 +223,50 @@ public final class WatchStream {
         return !closed;
     }
 
+    /** Whether there is memory for a response. If not, the stream goes on when there is. */
+    private boolean mayEncode(int bytes) {
+        if (encodable || hub.environment().pageReads().hasRoom(bytes)) {
+            encodable = false;
+            return true;
+        }
+        if (!awaitingRoom) {
+            awaitingRoom = true;
+            hub.environment()
+                    .pageReads()
+                    .awaitRoom(bytes)
+                    .whenComplete((release, late) -> later(() -> onRoom(release)));
+        }
+        return false;
+    }
+
+    /**
+     * @param release null if it has waited in vain
+     */
+    private void onRoom(@Nullable Runnable release) {
+        awaitingRoom = false;
+        encodable = release != null;
+        pump();
+        encodable = false;
+        if (release != null) {
+            release.run();
+        }
+    }
+
     private void pump() {
+        WatchTime time = hub.environment().time();
+        long startNanos = time.nanoTime();
+        boolean fromHistory = page != null || outbox.hasPage();
+        send();
+        time.sent(startNanos, fromHistory);
+    }
+
+    private void send() {
         for (int looks = 0; looks < LOOKS_MAX; looks++) {
-            if (closed || !outbox.flush()) {
+            if (closed) {
+                return;
+            }
+            if (!outbox.flush()) {
+                hub.blocked(inbox);
                 return;
             }
             PendingEvents taken = hub.take(inbox, progressDue, !reading);

@@ -27,6 +27,20 @@ record WatcherSpec(
         boolean fragment) {
     private static final ByteString SMALLEST_KEY = ByteString.copyFrom(new byte[1]);
 
+    /** The limit on the number of watchers allows for keys of this size. */
+    private static final int USUAL_KEY_BYTES = 512;
+
+    /** What its keys take beyond the usual. */
+    static long keyBytes(KeyRange range) {
+        // The index has a copy.
+        return 2L
+                * Math.max(
+                        0,
+                        range.from().length
+                                + (range.to() == null ? 0 : range.to().length)
+                                - USUAL_KEY_BYTES);
+    }
+
     static WatcherSpec of(WatchCreateRequest request) {
         return new WatcherSpec(
                 rangeOf(request),

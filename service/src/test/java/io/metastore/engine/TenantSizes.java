@@ -1,5 +1,7 @@
 package io.metastore.engine;
 
+import io.metastore.mvcc.row.IndexKey;
+import java.util.List;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -16,7 +18,38 @@ public final class TenantSizes {
                 sum(tenant, Keyspace.HISTORY, row -> row.value().length + 200)
                         + sum(tenant, Keyspace.LEASE, TenantSizes::bytes)
                         + sum(tenant, Keyspace.AUTH, TenantSizes::bytes),
-                sum(tenant, Keyspace.LATEST, row -> 1));
+                sum(tenant, Keyspace.LATEST, row -> 1),
+                storedBytes(tenant),
+                0);
+    }
+
+    /** As the memory engine counts its rows, with the deletion of each key instead of the key. */
+    private static long storedBytes(View tenant) {
+        long bytes =
+                sum(
+                        tenant,
+                        Keyspace.LATEST,
+                        row ->
+                                2 * (56 + 12)
+                                        + IndexKey.of(row.key(), 0, 0).length
+                                        + row.key().length);
+        for (Keyspace keyspace :
+                List.of(
+                        Keyspace.HISTORY,
+                        Keyspace.INDEX,
+                        Keyspace.LEASE,
+                        Keyspace.AUTH,
+                        Keyspace.META)) {
+            bytes +=
+                    sum(
+                            tenant,
+                            keyspace,
+                            row ->
+                                    keyspace == Keyspace.META && TenantUsage.isRow(row.key())
+                                            ? 0
+                                            : 56 + row.key().length + row.value().length);
+        }
+        return bytes;
     }
 
     /** In all keyspaces, also after its removal. */

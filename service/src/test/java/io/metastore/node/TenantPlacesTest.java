@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.admin.ChangeModeRequest;
+import io.metastore.api.etcdserverpb.AuthEnableRequest;
+import io.metastore.api.etcdserverpb.AuthUserAddRequest;
+import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.PlaceTenantRequest;
 import io.metastore.api.tenant.TenantPlace;
+import io.metastore.command.Command;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.node.access.Caller;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -97,6 +103,46 @@ class TenantPlacesTest {
         member.skippedMillis = TimeUnit.HOURS.toMillis(24);
         member.passMillis(Tenants.SAMPLE_MILLIS);
         assertThat(member.node.tenants().all()).isEmpty();
+    }
+
+    @Test
+    void what_is_gone_is_removed_with_authentication_too() {
+        leave();
+        take(step(TenantPlace.GONE));
+        for (Command.Builder command :
+                List.of(
+                        Command.newBuilder()
+                                .setAuthUserAdd(AuthUserAddRequest.newBuilder().setName("root")),
+                        Command.newBuilder()
+                                .setAuthUserGrantRole(
+                                        AuthUserGrantRoleRequest.newBuilder()
+                                                .setUser("root")
+                                                .setRole("root")),
+                        Command.newBuilder()
+                                .setAuthEnable(AuthEnableRequest.getDefaultInstance()))) {
+            member.await(member.node.proposals().submitOwn(command, Runnable::run));
+        }
+        member.skippedMillis = TimeUnit.HOURS.toMillis(24);
+        member.passMillis(Tenants.SAMPLE_MILLIS);
+
+        assertThat(member.node.tenants().all()).isEmpty();
+    }
+
+    @Test
+    void what_is_gone_is_removed_when_its_room_is_promised_to_another() {
+        member.node.tenant().guards().setQuotaBytes(300 << 20);
+        leave();
+        take(step(TenantPlace.GONE));
+        member.add("small", limits -> limits.setQuotaBytes(40 << 20));
+        assertThat(member.node.tenants().all()).contains(acme);
+
+        var large = AddTenantRequest.newBuilder().setName("large").build();
+
+        assertThat(member.await(member.tenants.add(large, ROOT)).getWarningsList())
+                .anyMatch(warning -> warning.contains("what the tenant acme had left here"));
+        assertThat(member.node.tenants().all())
+                .extracting(Tenant::name)
+                .containsExactly("small", "large");
     }
 
     @Test

@@ -54,7 +54,7 @@ class TenantsTest {
             member.await(put(tenant, "k", 20_000));
         }
         assertThatThrownBy(() -> member.set(full, limits -> limits.setQuotaBytes(1_000)))
-                .hasMessageStartingWith("quota: the tenant already takes 6.2 kB");
+                .hasMessageStartingWith("quota: the tenant already takes 6.7 kB");
         member.set(full, limits -> limits.setQuotaBytes(20_000));
         assertThat(member.await(put(full, "k", 6_000)).getHeader().getRevision()).isEqualTo(3);
     }
@@ -70,7 +70,9 @@ class TenantsTest {
 
         member.passMillis(10_000);
 
-        assertThat(brief.guards().stateBytes()).isEqualTo(lasting.guards().stateBytes() / 5);
+        assertThat(lasting.guards().stateBytes() - brief.guards().stateBytes())
+                .as("four versions")
+                .isBetween(4 * 1000L, 4 * 1200L);
         assertThat(lasting.compactRevision()).isEqualTo(-1);
     }
 
@@ -134,7 +136,11 @@ class TenantsTest {
             backup.load(restored, RestoreOptions.DEFAULT);
         }
 
-        assertThat(TenantUsage.read(restored, 1)).isEqualTo(TenantSizes.recount(engine, 1));
+        assertThat(TenantUsage.read(restored, 1))
+                .isEqualTo(TenantSizes.recount(restored, 1))
+                .usingRecursiveComparison()
+                .ignoringFields("storedBytes")
+                .isEqualTo(TenantSizes.recount(engine, 1));
         assertThat(
                         LeaseStore.find(new TenantView(restored, 1), 1)
                                 .remainingMillis(TenantStore.clockMillis(restored)))

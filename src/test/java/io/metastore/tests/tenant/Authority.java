@@ -8,11 +8,20 @@ import io.metastore.tls.issue.CertificateAuthority;
 import io.metastore.tls.issue.CertificateProfile;
 import io.metastore.tls.issue.PemFiles;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** Issues the certificates of a test. */
 final class Authority {
@@ -22,6 +31,36 @@ final class Authority {
 
     Authority(String name) {
         issuer = CertificateAuthority.create(name + " authority", VALIDITY, Clock.systemUTC());
+    }
+
+    private Authority(CertificateAuthority issuer) {
+        this.issuer = issuer;
+    }
+
+    /** An intermediate authority. Its clients send it with their certificates. */
+    Authority below(String name) throws Exception {
+        var generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        KeyPair keys = generator.generateKeyPair();
+        X509Certificate own = certificate();
+        var draft =
+                new JcaX509v3CertificateBuilder(
+                                own,
+                                BigInteger.ONE,
+                                own.getNotBefore(),
+                                own.getNotAfter(),
+                                new X500Principal("CN=" + name),
+                                keys.getPublic())
+                        .addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
+        X509Certificate signed =
+                new JcaX509CertificateConverter()
+                        .getCertificate(
+                                draft.build(
+                                        new JcaContentSignerBuilder("SHA256withECDSA")
+                                                .build(issuer.identity().key())));
+        return new Authority(
+                new CertificateAuthority(
+                        new Identity(keys.getPrivate(), List.of(signed)), Clock.systemUTC()));
     }
 
     X509Certificate certificate() {

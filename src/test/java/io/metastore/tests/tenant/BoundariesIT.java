@@ -115,6 +115,7 @@ final class BoundariesIT {
         assertThatLocksAreSeparate();
         assertThatTopAndSnapshotsShowOneTenant();
         assertThatRefusalsTellNoNames();
+        assertThatNamesChooseOnce();
         assertThatTheRevisionOfDefaultStaysOutside();
         assertThatTheHandshakeTellsNoNames();
         assertThatThePeerPortIsClosed();
@@ -210,11 +211,53 @@ final class BoundariesIT {
 
     private void assertThatRefusalsTellNoNames() {
         Request status = Request.grpc("etcdserverpb.Maintenance/Status", ByteString.EMPTY);
-        assertThat(visit(host("bravo"), ofAlpha, Map.of()).send(status))
-                .isEqualTo(visit(host("nobody"), ofAlpha, Map.of()).send(status));
+
         assertThat(visit(DEFAULT, ofAlpha, Map.of("metastore-tenant", "bravo")).send(status))
                 .isEqualTo(
                         visit(DEFAULT, ofAlpha, Map.of("metastore-tenant", "nobody")).send(status));
+    }
+
+    private void assertThatNamesChooseOnce() {
+        tenants.addOpen("open");
+        Client administrator = secure.member().client();
+        List.of("alpha", "open", "default")
+                .forEach(name -> administrator.inTenant(name).kv().put(put("whose", "of " + name)));
+        Request whose = Request.grpc("etcdserverpb.KV/Range", get("whose").toByteString());
+        Request page = Request.http("GET", "/kv/whose", "");
+        Identity ofCluster = secure.authority().client("root");
+        String ofOldClient = "#initially=[%s:2379;other:2379]";
+
+        assertThat(
+                        named(host("balancer"), host("balancer"), ofAlpha.client("app"))
+                                .send(whose)
+                                .toString())
+                .contains("of alpha");
+        assertThat(named(host("open"), DEFAULT, ofCluster).send(whose).toString())
+                .contains("of open");
+        assertThat(named(DEFAULT, ofOldClient.formatted(DEFAULT), ofCluster).send(whose).toString())
+                .contains("of default");
+        assertThat(
+                        named(DEFAULT, ofOldClient.formatted("https://" + host("open")), ofCluster)
+                                .send(whose)
+                                .toString())
+                .contains("of open");
+        assertThat(named(DEFAULT, "{unreadable}", ofAlpha.client("app")).send(whose).toString())
+                .contains("of alpha");
+        assertThat(named(DEFAULT, "{unreadable}", ofCluster).send(whose).toString())
+                .contains("lead to no tenant");
+
+        Visitor browser = named(host("open"), host("open"), ofCluster);
+        assertThat(browser.send(page).toString()).contains("of open");
+        for (String other : List.of(host("alpha"), host("in-another-cluster"))) {
+            assertThat(browser.askingFor(other).send(page).head()).startsWith("HTTP/2 421");
+        }
+    }
+
+    private Visitor named(String handshake, String request, Identity own) {
+        return secure.visit(DEFAULT, own, Map.of())
+                .claiming("https", "https")
+                .shakingHandsAs(handshake)
+                .askingFor(request);
     }
 
     private void assertThatTheRevisionOfDefaultStaysOutside() {

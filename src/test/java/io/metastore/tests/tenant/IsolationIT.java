@@ -1,12 +1,14 @@
 package io.metastore.tests.tenant;
 
 import static io.metastore.tests.client.Requests.bytes;
+import static io.metastore.tests.client.Requests.get;
 import static io.metastore.tests.client.Requests.grant;
 import static io.metastore.tests.client.Requests.put;
 import static io.metastore.tests.client.Tenants.host;
 import static io.metastore.tests.tenant.SecureMember.DEFAULT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.AuthDisableRequest;
@@ -93,7 +95,11 @@ final class IsolationIT {
                             + "|backup|alarms|authentication|compaction|recent/backups|roles|users|session|status|top)(/.*)?");
 
     private final SecureMember secure;
-    private final Authority ofAlpha = new Authority(ALPHA);
+
+    /** Has issued the authorities of alpha and bravo, and is in the files of both. */
+    private final Authority company = new Authority("company");
+
+    private final Authority ofAlpha = company.below(ALPHA);
     private final Identity certificate = ofAlpha.client("root");
     private final Client administrator;
     private final List<Request> surface;
@@ -112,7 +118,7 @@ final class IsolationIT {
     }
 
     @Test
-    void nothing_of_a_tenant_is_accepted_elsewhere_and_it_learns_of_no_other() {
+    void nothing_of_a_tenant_is_accepted_elsewhere_and_it_learns_of_no_other() throws Exception {
         assertThat(surface)
                 .extracting(Request::toString)
                 .contains(
@@ -135,6 +141,7 @@ final class IsolationIT {
                 surface);
         tryOtherScheme();
         tryOtherSchemeWithoutCertificate();
+        tryOtherHandshakes();
         assertThat(others()).isEqualTo(before);
 
         Users.enable(administrator);
@@ -154,10 +161,12 @@ final class IsolationIT {
         softly.assertAll();
     }
 
-    private void addTenants() {
+    private void addTenants() throws Exception {
         var tenants = new Tenants(administrator);
         var alpha = Tenants.request(ALPHA).setRootPassword(PASSWORD);
-        alpha.getSettingsBuilder().getAuthoritiesBuilder().addValues(ofAlpha.text());
+        alpha.getSettingsBuilder()
+                .getAuthoritiesBuilder()
+                .addValues(ofAlpha.text() + company.text());
         tenants.add(alpha);
         var users = administrator.inTenant(ALPHA).auth();
         users.userAdd(
@@ -171,7 +180,9 @@ final class IsolationIT {
                         .setRole("root")
                         .build());
         var bravo = Tenants.request(BRAVO);
-        bravo.getSettingsBuilder().getAuthoritiesBuilder().addValues(new Authority(BRAVO).text());
+        bravo.getSettingsBuilder()
+                .getAuthoritiesBuilder()
+                .addValues(company.below(BRAVO).text() + company.text());
         tenants.add(bravo);
         tenants.add(Tenants.request(BRAVO_USERS).setRootPassword("of-bravo"));
         for (String name : List.of(BRAVO, BRAVO_USERS, "default")) {
@@ -286,6 +297,44 @@ final class IsolationIT {
                     NO_ADMINISTRATOR,
                     except(OF_TENANTS));
         }
+    }
+
+    /**
+     * The name of the handshake counts as that of a request does, and so does a chain only up to
+     * the first authority.
+     */
+    private void tryOtherHandshakes() throws Exception {
+        Identity root = secure.authority().client("root");
+        refuse(
+                "bravo only in the handshake",
+                named(host(BRAVO), DEFAULT, certificate),
+                UNREACHED,
+                surface);
+        refuse(
+                "the administrator with bravo only in the handshake",
+                named(host(BRAVO), DEFAULT, root),
+                UNREACHED,
+                surface);
+        refuse(
+                "alpha in the handshake, bravo in the request",
+                named(host(ALPHA), host(BRAVO_USERS), certificate),
+                Pattern.compile(UNREACHED + "|HTTP/2 421"),
+                surface);
+        Identity sibling = company.below("grey").client("root");
+        assertThatThrownBy(
+                        () ->
+                                secure.visit(host(BRAVO), sibling, Map.of())
+                                        .client()
+                                        .kv()
+                                        .range(get(BRAVO)))
+                .hasMessageStartingWith("UNAVAILABLE");
+    }
+
+    private Visitor named(String handshake, String request, Identity own) {
+        return secure.visit(DEFAULT, own, Map.of())
+                .claiming("https", "https")
+                .shakingHandsAs(handshake)
+                .askingFor(request);
     }
 
     private void tryOtherSchemeWithoutCertificate() {

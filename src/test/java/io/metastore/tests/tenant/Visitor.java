@@ -84,6 +84,7 @@ final class Visitor implements AutoCloseable {
     private final Client client;
     private @Nullable HttpConnection http;
     private List<String> schemes = List.of();
+    private String handshakeName;
     private @Nullable Http2Connection http2;
 
     /**
@@ -94,6 +95,7 @@ final class Visitor implements AutoCloseable {
         this.port = port;
         this.host = host;
         this.tls = tls;
+        this.handshakeName = host;
         this.headers = new HashMap<>(headers);
         this.headers.put("Host", host);
         var metadata = new Metadata();
@@ -130,6 +132,23 @@ final class Visitor implements AutoCloseable {
      */
     Visitor claiming(String first, String later) {
         schemes = List.of(first, later);
+        return this;
+    }
+
+    /**
+     * From now on, the handshake has this name, whatever the requests have. Only with {@link
+     * #claiming}.
+     */
+    Visitor shakingHandsAs(String name) {
+        handshakeName = name;
+        return this;
+    }
+
+    /**
+     * From now on, requests have this name, on the same connection. Only with {@link #claiming}.
+     */
+    Visitor askingFor(String name) {
+        headers.put("Host", name);
         return this;
     }
 
@@ -218,8 +237,8 @@ final class Visitor implements AutoCloseable {
         if (socket instanceof SSLSocket secure) {
             SSLParameters parameters = secure.getSSLParameters();
             parameters.setApplicationProtocols(new String[] {protocol});
-            if (host.endsWith(Tenants.DOMAIN)) {
-                parameters.setServerNames(List.of(new SNIHostName(host)));
+            if (handshakeName.endsWith(Tenants.DOMAIN)) {
+                parameters.setServerNames(List.of(new SNIHostName(handshakeName)));
             }
             secure.setSSLParameters(parameters);
         }

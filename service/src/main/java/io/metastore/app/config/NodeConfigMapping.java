@@ -147,9 +147,12 @@ public final class NodeConfigMapping {
 
     private static ConnectionLimits connections(SettingValues values) {
         int calls = values.count("max-open-calls");
+        int usual = ConnectionLimits.connectionsMax(Runtime.getRuntime().maxMemory());
+        int connections = values.count("max-connections");
+        int perAddress = values.count("max-connections-per-address");
         return new ConnectionLimits(
-                values.count("max-connections"),
-                values.count("max-connections-per-address"),
+                connections > 0 ? connections : usual,
+                perAddress > 0 ? perAddress : usual / 2,
                 values.count("max-waiting-connections-per-address"),
                 calls > 0 ? calls : ConnectionLimits.openCallsMax(Runtime.getRuntime().maxMemory()),
                 values.millis("connection-start-timeout", 1),

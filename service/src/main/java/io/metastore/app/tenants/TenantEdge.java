@@ -46,7 +46,12 @@ public final class TenantEdge {
     TenantEdge(Cluster cluster, Tenant tenant, Callers callers, boolean entered) {
         this.cluster = cluster;
         this.entered = entered;
-        connections = new TenantConnections(cluster.clients(), tenant.counts().connections());
+        connections =
+                new TenantConnections(
+                        cluster.clients(),
+                        tenant.counts().connections(),
+                        tenant.messages(),
+                        tenant::name);
         rules =
                 cluster.rules()
                         .ofTenant(

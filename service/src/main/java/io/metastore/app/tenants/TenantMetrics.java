@@ -44,6 +44,14 @@ public final class TenantMetrics {
                             "The connections of a tenant to this member.",
                             tenant -> tenant.counts().connections().get()),
                     new Series(
+                            "metastore_tenant_connections_limit",
+                            "Its limit connections.",
+                            tenant -> tenant.limits().getConnections()),
+                    new Series(
+                            "metastore_tenant_message_memory_bytes",
+                            "The memory of its requests and responses at this member.",
+                            tenant -> tenant.messages().usedBytes()),
+                    new Series(
                             "metastore_tenant_index_memory_bytes",
                             "The memory of the indexes of a tenant at this member.",
                             tenant -> tenant.indexes().memoryBytes()),

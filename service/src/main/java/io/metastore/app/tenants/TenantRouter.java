@@ -11,7 +11,6 @@ import io.metastore.command.TenantRecord;
 import io.metastore.connection.ClientPipeline;
 import io.metastore.connection.TenantConnections;
 import io.metastore.grpc.GrpcMethods;
-import io.metastore.message.ClientTls;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
@@ -27,19 +26,16 @@ import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.problem.ProblemCode;
 import io.metastore.rest.problem.ProblemException;
 import io.metastore.rest.routing.HttpCredentials;
-import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantChoice;
 import io.metastore.tenant.TenantRules;
 import io.netty.channel.Channel;
-import io.netty.util.AttributeKey;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,7 +43,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,8 +51,7 @@ import org.jspecify.annotations.Nullable;
  * administrator may name another tenant in a header. Event loops.
  */
 public final class TenantRouter implements Handler<RoutingContext>, Tenants.Listener {
-    private static final AttributeKey<Binding> BINDING =
-            AttributeKey.valueOf(TenantRouter.class.getName());
+
     private static final String EDGE = TenantEdge.class.getName();
     private static final String HEADER = OwnHeaders.TENANT.name();
 
@@ -68,38 +62,6 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
                     "/v3/auth/authenticate",
                     "/v3beta/auth/authenticate",
                     "/api/v1/session");
-
-    /** Before there are tenants, the handshake has admitted only clients of the cluster. */
-    private static final TenantChoice OF_CLUSTER = new TenantChoice(Set.of(), true);
-
-    /** What is known of a connection. Its event loop. */
-    private static final class Binding {
-        final @Nullable SSLSession session;
-        final TenantChoice client;
-        int tenant = TenantChoice.NONE;
-
-        /** The choice holds as long as these two are the same. */
-        @Nullable Register register;
-
-        String host = "";
-
-        Binding(@Nullable SSLSession session, TenantChoice client) {
-            this.session = session;
-            this.client = client;
-        }
-
-        /** Lets the certificate name a user only if this tenant trusts its authority. */
-        void bind(Channel channel, Tenant chosen) {
-            if (tenant == TenantChoice.NONE
-                    && session != null
-                    && (chosen.isDefault()
-                            ? client.ofCluster()
-                            : client.isTrustedBy(chosen.record()))) {
-                ClientTls.trust(channel, session);
-            }
-            tenant = chosen.number();
-        }
-    }
 
     private final Node node;
     private final TenantTrust trust;
@@ -116,7 +78,10 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
                 .turnAway(
                         name ->
                                 MovingTenants.turnsAway(
-                                        node.tenants().present().register().atHost(plain(name))));
+                                        node.tenants()
+                                                .present()
+                                                .register()
+                                                .atHost(Binding.plain(name))));
     }
 
     /** The interfaces that serve a request; null for those of "default". */
@@ -156,22 +121,12 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
         HttpServerRequest request = routing.request();
         Channel channel = VertxInternals.channel(request);
         Tenants.Present present = node.tenants().present();
-        Binding binding = channel.attr(BINDING).get();
+        Binding binding = Binding.of(channel, trust, present.register());
         if (binding == null) {
-            if (!channel.isOpen()) {
-                // It has lost its handlers, and would pass for a connection without TLS.
-                return;
-            }
-            SSLSession session = ClientTls.session(channel);
-            binding =
-                    new Binding(
-                            session, present.register().isUsed() ? trust.of(session) : OF_CLUSTER);
-            channel.attr(BINDING).set(binding);
+            return;
         }
         try {
-            Tenant tenant =
-                    present.register().isUsed() ? choose(binding, request, present) : node.tenant();
-            binding.bind(channel, tenant);
+            Tenant tenant = choose(binding, request, present);
             if (!tenant.isDefault()) {
                 if (!MovingTenants.serves(tenant) && !isFinishing(tenant, channel)) {
                     if (moving.take(
@@ -207,49 +162,44 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
     }
 
     /** Tells a move that its address leads here, even if the client is not admitted. */
-    private static void countArrival(Tenants.Present present, String host) {
-        TenantRecord named = present.register().atHost(host);
+    private static void countArrival(Tenants.Present present, List<String> hosts) {
+        TenantRecord named =
+                hosts.stream()
+                        .map(present.register()::atHost)
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(null);
         if (named != null && named.getPlace() == TenantPlace.ARRIVING) {
             Objects.requireNonNull(present.numbered(named.getNumber())).counts().arrived();
         }
     }
 
     private Tenant choose(Binding binding, HttpServerRequest request, Tenants.Present present) {
+        Register register = present.register();
+        if (!register.isUsed()) {
+            binding.bind(node.tenant(), register, "");
+            return node.tenant();
+        }
         HostAndPort authority = request.authority();
         String host = authority == null ? "" : authority.host();
-        if (binding.tenant == TenantChoice.NONE) {
-            countArrival(present, plain(host));
+        if (!binding.isBound()) {
+            countArrival(present, binding.names(host));
         }
-        int number =
-                present.register().equals(binding.register) && host.equals(binding.host)
-                        ? binding.tenant
-                        : binding.client.among(
-                                present.register(),
-                                List.of(
-                                        plain(ClientPipeline.serverName(binding.session)),
-                                        plain(host)));
-        if (number == TenantChoice.NONE) {
+        int number = binding.choose(register, host);
+        if (!ClientPipeline.isGrpc(request) && binding.isMisdirected(register, host, number)) {
+            throw ProblemCode.HOST.exception(
+                    "this connection serves another host name; open a new one");
+        }
+        if (number == TenantChoice.NONE || binding.excludes(number)) {
             node.tenant().callers().gate().admit(RequestKind.STATUS);
             TenantConnections.dismiss(VertxInternals.channel(request));
-            throw EtcdError.TENANT_UNREACHED.exception();
+            throw (number == TenantChoice.NONE ? EtcdError.TENANT_UNREACHED : EtcdError.TENANT_GONE)
+                    .exception();
         }
-        if (binding.tenant != TenantChoice.NONE && binding.tenant != number) {
-            if (!ClientPipeline.isGrpc(request)) {
-                throw ProblemCode.HOST.exception(
-                        "this connection serves another host name; open a new one");
-            }
-            TenantConnections.dismiss(VertxInternals.channel(request));
-            throw EtcdError.TENANT_GONE.exception();
-        }
-        binding.register = present.register();
-        binding.host = host;
-        return number == 0 ? node.tenant() : Objects.requireNonNull(present.numbered(number));
-    }
-
-    /** Without the dot that makes a name absolute. */
-    private static String plain(String host) {
-        return (host.endsWith(".") ? host.substring(0, host.length() - 1) : host)
-                .toLowerCase(Locale.ROOT);
+        Tenant tenant =
+                number == 0 ? node.tenant() : Objects.requireNonNull(present.numbered(number));
+        binding.bind(tenant, register, host);
+        return tenant;
     }
 
     private void admit(
@@ -260,7 +210,7 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
         }
         StandbyState state = tenant.callers().gate().standby();
         boolean locked = TenantRules.isLocked(tenant.record(), tenant.hasAuthentication());
-        if (StandbyStore.awaitsData(state) || (locked && state.getMode() == Mode.LOADING)) {
+        if (state.getMode() == Mode.LOADING && (locked || state.getPrimary().isEmpty())) {
             throw new StandbyException(state.getPrimary());
         }
         if (locked) {
@@ -270,17 +220,31 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
         TenantEdge edge =
                 own.computeIfAbsent(
                         tenant, first -> new TenantEdge(cluster, tenant, tenant.callers(), false));
+        if (edge.connections.counts(channel) || belongs(routing.request(), tenant)) {
+            count(edge, channel, tenant);
+        } else if (!edge.connections.addStranger(channel, origin(routing.request()).host())) {
+            throw EtcdError.TENANT_STRANGER.exception();
+        }
+        requireUnchanged(tenant, present);
+        routing.put(EDGE, edge);
+    }
+
+    /** Whether a client has shown more than a host name, which anybody can know. */
+    private boolean belongs(HttpServerRequest request, Tenant tenant) {
+        return tenant.record().getAuthoritiesCount() > 0
+                || tenant.authentication().signIn().recognizes(credentials(request));
+    }
+
+    private static void count(TenantEdge edge, Channel channel, Tenant tenant) {
         if (!edge.connections.add(channel, tenant.limits().getConnections())) {
             tenant.counts().refused();
             TenantConnections.dismiss(channel);
             throw EtcdError.TENANT_CONNECTIONS.exception();
         }
-        requireUnchanged(tenant, present);
         if (edge.connections.haveTheirShare()) {
             tenant.counts().refused();
             throw EtcdError.TENANT_SHARE.exception();
         }
-        routing.put(EDGE, edge);
     }
 
     /** A change that has come since the choice may have missed this edge or this connection. */

@@ -18,10 +18,13 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code request/} and an id: the {@link RememberedRequest}.
  *   <li>{@code request-order/} and a number of 8 bytes: the id that was added with this number.
  *   <li>{@code requests}: the {@link Extent} of the two.
+ *   <li>{@code requests-forgotten}: in a tenant, the lease clock of the last request that was
+ *       forgotten early.
  * </ul>
  */
 final class RetryRows {
     static final byte[] EXTENT = "requests".getBytes(US_ASCII);
+    static final byte[] FORGOTTEN = "requests-forgotten".getBytes(US_ASCII);
     private static final byte[] REQUEST = "request/".getBytes(US_ASCII);
     private static final byte[] ORDER = "request-order/".getBytes(US_ASCII);
 

@@ -14,6 +14,9 @@ import io.metastore.engine.Keyspace;
 import io.metastore.engine.TenantView;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
+import io.metastore.mvcc.row.MetaRows;
+import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +31,7 @@ public final class RetryTable {
     /** The maximum number of remembered requests. */
     public static final int REQUESTS_MAX = 100_000;
 
-    /** They are in memory, and do not count for the quota of a tenant. */
+    /** The same in a tenant besides "default". */
     private static final int TENANT_REQUESTS_MAX = 10_000;
 
     /** The maximum size of all remembered requests. */
@@ -42,26 +45,39 @@ public final class RetryTable {
     /** Expired requests that are removed for each new one. */
     private static final int EXPIRED_PER_REQUEST = 4;
 
+    /** How much the table remembers. */
+    public record Limits(int requests, long bytes) {
+        public static final Limits DEFAULT = new Limits(REQUESTS_MAX, BYTES_MAX);
+
+        /** Below level 8. */
+        public static final Limits TENANT = new Limits(TENANT_REQUESTS_MAX, BYTES_MAX);
+
+        /** What the rows of a request take besides its answer. */
+        private static final int ROWS_BYTES = 256;
+
+        /**
+         * For a tenant, which cannot free them: a sixteenth of its quota, half for the answers and
+         * half for their rows.
+         */
+        public static Limits within(long quotaBytes) {
+            long half = quotaBytes / 32;
+            return new Limits(
+                    (int) Math.min(TENANT_REQUESTS_MAX, half / ROWS_BYTES + 1),
+                    Math.min(BYTES_MAX - 1, half));
+        }
+    }
+
     private final WriteBatch batch;
     private final long clockMillis;
-    private final int requestsMax;
+    private final Limits limits;
 
     /**
      * @param clockMillis the lease clock
      */
-    public RetryTable(WriteBatch batch, long clockMillis) {
-        this(batch, clockMillis, REQUESTS_MAX);
-    }
-
-    /** The maximum number of remembered requests in the tenant "default", or in another one. */
-    public static int requestsMax(boolean ofDefault) {
-        return ofDefault ? REQUESTS_MAX : TENANT_REQUESTS_MAX;
-    }
-
-    public RetryTable(WriteBatch batch, long clockMillis, int requestsMax) {
+    public RetryTable(WriteBatch batch, long clockMillis, Limits limits) {
         this.batch = batch;
         this.clockMillis = clockMillis;
-        this.requestsMax = requestsMax;
+        this.limits = limits;
     }
 
     /** Returns the answer to a request that is remembered or whose id is in use; else null. */
@@ -88,12 +104,19 @@ public final class RetryTable {
      * early, but at least 1; otherwise 0.
      */
     public static long shortenedSeconds(View view, long clockMillis) {
-        return shortenedSeconds(view, clockMillis, requestsMax(!(view instanceof TenantView)));
+        return shortenedSeconds(
+                view, clockMillis, view instanceof TenantView ? TENANT_REQUESTS_MAX : REQUESTS_MAX);
     }
 
     static long shortenedSeconds(View view, long clockMillis, int requestsMax) {
         Extent extent = Extent.read(view);
-        if (extent.next() - extent.first() < requestsMax && extent.bytes() < NEARLY_FULL_BYTES) {
+        byte[] forgotten = view.get(Keyspace.META, RetryRows.FORGOTTEN);
+        boolean shortened =
+                forgotten != null
+                        && clockMillis - ByteBuffer.wrap(forgotten).getLong() < KEPT_MILLIS;
+        if (!shortened
+                && extent.next() - extent.first() < requestsMax
+                && extent.bytes() < NEARLY_FULL_BYTES) {
             return 0;
         }
         byte[] id = view.get(Keyspace.META, RetryRows.orderKey(extent.first()));
@@ -179,7 +202,9 @@ public final class RetryTable {
         Extent rest = all;
         int expired = 0;
         while (true) {
-            boolean full = rest.next() - rest.first() > requestsMax || rest.bytes() > BYTES_MAX;
+            long requests = rest.next() - rest.first();
+            boolean full =
+                    requests > limits.requests() || (rest.bytes() > limits.bytes() && requests > 1);
             byte[] orderKey = RetryRows.orderKey(rest.first());
             ByteString id = ByteString.copyFrom(batch.get(Keyspace.META, orderKey));
             RememberedRequest oldest = RetryRows.request(batch, id);
@@ -188,6 +213,13 @@ public final class RetryTable {
             boolean old = replaced || isExpired(oldest, clockMillis);
             if (!full && !(old && expired++ < EXPIRED_PER_REQUEST)) {
                 return rest;
+            }
+            // With these limits, the extent does not show that the table is full.
+            if (!old && limits.bytes() < BYTES_MAX) {
+                MetaRows.put(
+                        batch,
+                        RetryRows.FORGOTTEN,
+                        Objects.requireNonNull(oldest).getClockMillis());
             }
             batch.delete(Keyspace.META, orderKey);
             if (!replaced) {

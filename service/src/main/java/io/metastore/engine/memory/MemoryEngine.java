@@ -19,14 +19,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #sizeBytes} is the size of keys and values plus an estimated overhead per row. It does
  * not count the values of {@link Keyspace#LATEST}, because {@link Keyspace#HISTORY} has the same
- * ones: writers put the same array in both rows, and {@link #restore} shares equal values again. It
- * does not count older states that only snapshots refer to.
+ * ones: writers put the same array in both rows, and {@link #restore} shares equal values again.
+ * {@link OldStates} counts older states that only slow snapshots refer to.
  */
 public final class MemoryEngine implements Engine {
     private static final int NODE_ENTRIES_MAX = 32;
 
     private final int nodeEntriesMax;
     private final boolean slabs;
+    private final OldStates oldStates;
     private final ReentrantLock writer = new ReentrantLock();
 
     /** The newest write epoch, which is unique to each batch. Guarded by the writer lock. */
@@ -46,12 +47,23 @@ public final class MemoryEngine implements Engine {
     }
 
     MemoryEngine(int nodeEntriesMax, boolean slabs) {
+        this(nodeEntriesMax, slabs, Runtime.getRuntime().maxMemory());
+    }
+
+    MemoryEngine(int nodeEntriesMax, boolean slabs, long heapBytes) {
         if (nodeEntriesMax < TreeNode.ENTRIES_MAX_LEAST) {
             throw new IllegalArgumentException("entries per node: " + nodeEntriesMax);
         }
         this.nodeEntriesMax = nodeEntriesMax;
         this.slabs = slabs;
-        this.state = State.empty(nodeEntriesMax, slabs);
+        this.oldStates = new OldStates(heapBytes);
+        this.state = empty();
+    }
+
+    private State empty() {
+        State empty = State.empty(nodeEntriesMax, slabs);
+        empty.slabs().onGivenUp(oldStates::slabGivenUp);
+        return empty;
     }
 
     @Override
@@ -82,7 +94,29 @@ public final class MemoryEngine implements Engine {
 
     @Override
     public Snapshot snapshot() {
-        return new MemorySnapshot(state());
+        return new MemorySnapshot(state(), () -> {});
+    }
+
+    @Override
+    public Snapshot slowSnapshot(Runnable end) {
+        // No state may be loaded meanwhile, because its figures begin anew.
+        beginWrite();
+        try {
+            return oldStates.open(this::state, end);
+        } finally {
+            endWrite();
+        }
+    }
+
+    @Override
+    public long oldStatesBytes() {
+        return oldStates.bytes(state());
+    }
+
+    @Override
+    public long defaultBytes() {
+        State newest = state();
+        return newest.sizeBytes() - newest.twinBytes();
     }
 
     @Override
@@ -90,7 +124,8 @@ public final class MemoryEngine implements Engine {
         beginWrite();
         try {
             state();
-            publish(new StateLoader(State.empty(nodeEntriesMax, slabs), ++epoch).load(source));
+            oldStates.endAll();
+            publish(new StateLoader(empty(), ++epoch).load(source));
         } finally {
             endWrite();
         }
@@ -139,6 +174,7 @@ public final class MemoryEngine implements Engine {
 
     void publish(State next) {
         state = next;
+        oldStates.fitBeside(next);
     }
 
     void endWrite() {

@@ -13,8 +13,11 @@ import org.jspecify.annotations.Nullable;
 final class MemorySnapshot implements Snapshot {
     private volatile @Nullable State state;
 
-    MemorySnapshot(State state) {
+    private final Runnable closed;
+
+    MemorySnapshot(State state, Runnable closed) {
         this.state = state;
+        this.closed = closed;
     }
 
     @Override
@@ -50,6 +53,7 @@ final class MemorySnapshot implements Snapshot {
     @Override
     public void close() {
         state = null;
+        closed.run();
     }
 
     private State state() {

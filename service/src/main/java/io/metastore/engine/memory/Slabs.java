@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,9 @@ final class Slabs {
         private int end;
         private int liveBytes;
 
+        /** No value in it was stored before the slab with this number was begun. */
+        private long since;
+
         /** Returns the offset. */
         int append(SlabValue value, ByteBuffer content) {
             int offset = end;
@@ -50,6 +54,8 @@ final class Slabs {
     private @Nullable Slab filling;
     private long liveBytes;
     private volatile long bytes;
+    private volatile long begun;
+    private LongConsumer givenUp = since -> {};
 
     /**
      * @param used whether any value leaves the heap
@@ -63,6 +69,19 @@ final class Slabs {
         return bytes;
     }
 
+    /** How many slabs have been begun. Any thread. */
+    long begun() {
+        return begun;
+    }
+
+    /**
+     * @param listener learns of each slab that the newest state no longer needs: no earlier state
+     *     has it, unless so many had been begun by then
+     */
+    void onGivenUp(LongConsumer listener) {
+        givenUp = listener;
+    }
+
     /** Returns what a leaf holds for a value: the array itself, or a copy in a slab. */
     Object store(byte[] value) {
         return !used || value.length < VALUE_BYTES_MIN || value.length > VALUE_BYTES_MAX
@@ -74,6 +93,8 @@ final class Slabs {
         Slab slab = filling;
         if (slab == null || slab.end + length > SLAB_BYTES) {
             Slab next = new Slab();
+            next.since = begun + 1;
+            begun = next.since;
             if (slab != null) {
                 full.add(slab);
             }
@@ -110,6 +131,7 @@ final class Slabs {
                     Slab target = withRoomFor(value.length);
                     value.moveTo(target);
                     target.liveBytes += value.length;
+                    target.since = Math.min(target.since, emptiest.since);
                 }
             }
             giveUp(emptiest);
@@ -118,6 +140,7 @@ final class Slabs {
 
     private void giveUp(Slab slab) {
         // An old state may keep this slab. It must not keep the slabs that values have moved to.
+        givenUp.accept(slab.since);
         slab.values = List.of();
         full.remove(slab);
         bytes = (full.size() + 1L) * SLAB_BYTES;

@@ -8,10 +8,18 @@ import java.util.List;
  * The state after one commit. Immutable, including its trees.
  *
  * @param roots the tree of each keyspace, at its {@link Keyspace#id}
+ * @param twinBytes the part of the size that belongs to tenants besides "default"
+ * @param removedBytes what all rows that were ever removed or replaced have taken outside of slabs
  * @param slabs shared with the states before and after it, for the writer
  */
 record State(
-        List<TreeNode> roots, long appliedIndex, long appliedTerm, long sizeBytes, Slabs slabs) {
+        List<TreeNode> roots,
+        long appliedIndex,
+        long appliedTerm,
+        long sizeBytes,
+        long twinBytes,
+        long removedBytes,
+        Slabs slabs) {
     State {
         roots = List.copyOf(roots);
     }
@@ -19,7 +27,13 @@ record State(
     static State empty(int nodeEntriesMax, boolean slabs) {
         TreeNode root = new Leaf(0, nodeEntriesMax);
         return new State(
-                Collections.nCopies(Keyspace.values().length, root), 0, 0, 0, new Slabs(slabs));
+                Collections.nCopies(Keyspace.values().length, root),
+                0,
+                0,
+                0,
+                0,
+                0,
+                new Slabs(slabs));
     }
 
     TreeNode root(Keyspace keyspace) {

@@ -26,6 +26,8 @@ final class StateEditor {
     private long appliedIndex;
     private long appliedTerm;
     private long sizeBytes;
+    private long twinBytes;
+    private long removedBytes;
 
     StateEditor(State base, long epoch) {
         this.trees = new TreeEditor[base.roots().size()];
@@ -34,6 +36,8 @@ final class StateEditor {
         this.appliedIndex = base.appliedIndex();
         this.appliedTerm = base.appliedTerm();
         this.sizeBytes = base.sizeBytes();
+        this.twinBytes = base.twinBytes();
+        this.removedBytes = base.removedBytes();
     }
 
     TreeNode root(Keyspace keyspace) {
@@ -58,7 +62,7 @@ final class StateEditor {
 
     void putStored(Keyspace keyspace, byte[] key, Object stored) {
         forget(keyspace, key, trees[keyspace.id()].put(key, stored));
-        sizeBytes += rowBytes(keyspace, key, stored);
+        count(keyspace, rowBytes(keyspace, key, stored));
         if (stored instanceof SlabValue value) {
             added.add(value);
         }
@@ -68,9 +72,16 @@ final class StateEditor {
         forget(keyspace, key, trees[keyspace.id()].remove(key));
     }
 
+    private void count(Keyspace keyspace, long moreBytes) {
+        sizeBytes += moreBytes;
+        twinBytes += keyspace.isTwin() ? moreBytes : 0;
+    }
+
     private void forget(Keyspace keyspace, byte[] key, @Nullable Object stored) {
         if (stored != null) {
-            sizeBytes -= rowBytes(keyspace, key, stored);
+            long bytes = rowBytes(keyspace, key, stored);
+            count(keyspace, -bytes);
+            removedBytes += stored instanceof SlabValue ? key.length + ROW_OVERHEAD_BYTES : bytes;
         }
         if (stored instanceof SlabValue value) {
             removed.add(value);
@@ -94,7 +105,14 @@ final class StateEditor {
         slabs.tidy();
         var roots = new TreeNode[trees.length];
         Arrays.setAll(roots, i -> trees[i].root());
-        return new State(List.of(roots), appliedIndex, appliedTerm, sizeBytes, slabs);
+        return new State(
+                List.of(roots),
+                appliedIndex,
+                appliedTerm,
+                sizeBytes,
+                twinBytes,
+                removedBytes,
+                slabs);
     }
 
     /** The size of a row. The values of LATEST count as part of their HISTORY rows. */

@@ -69,7 +69,7 @@ final class Database {
     private volatile Published published;
 
     /** As last calculated, by any thread. */
-    volatile DatabaseMaintenance.FileUse fileUse = new DatabaseMaintenance.FileUse(0, 0);
+    volatile DatabaseMaintenance.FileUse fileUse = new DatabaseMaintenance.FileUse(0, 0, 0);
 
     /** Whether another database has replaced this one, so that its files can be deleted. */
     private volatile boolean replaced;

@@ -1,6 +1,9 @@
 package io.metastore.engine.rocksdb;
 
+import com.google.common.primitives.Ints;
+import io.metastore.engine.Keyspace;
 import java.util.List;
+import java.util.stream.Stream;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyMetaData;
 import org.rocksdb.CompactRangeOptions;
@@ -24,7 +27,7 @@ final class DatabaseMaintenance {
     /**
      * The size of all files and of their live rows. Finding the latter takes time for each file.
      */
-    record FileUse(long bytes, long liveBytes) {}
+    record FileUse(long bytes, long liveBytes, long liveBytesOfDefault) {}
 
     private DatabaseMaintenance() {}
 
@@ -65,23 +68,41 @@ final class DatabaseMaintenance {
                         || (bytes - mergedBytes) * UNUSED_FRACTION >= bytes)) {
             // SuggestCompactRange would move files down by one level only, and never those of the
             // last level that has any, even if that is level 0.
-            compact(database, List.of(history), BottommostLevelCompaction.kSkip);
+            compact(database, List.of(history), BottommostLevelCompaction.kSkip, 0);
         }
+    }
+
+    /** Merges the deletions of a removed tenant with its rows. */
+    static void releaseTenant(Database database, int tenant) {
+        List<ColumnFamilyHandle> twins =
+                Stream.of(Keyspace.values())
+                        .filter(Keyspace::isTwin)
+                        .map(database::family)
+                        .toList();
+        compact(database, twins, BottommostLevelCompaction.kForceOptimized, tenant);
     }
 
     /** Rewrites all files without deleted rows. Does not block writes. */
     static void compact(Database database) {
-        compact(database, database.families(), BottommostLevelCompaction.kForceOptimized);
+        compact(database, database.families(), BottommostLevelCompaction.kForceOptimized, 0);
     }
 
+    /**
+     * @param tenant whose rows it merges; 0 for all
+     */
     private static void compact(
-            Database database, List<ColumnFamilyHandle> families, BottommostLevelCompaction last) {
+            Database database,
+            List<ColumnFamilyHandle> families,
+            BottommostLevelCompaction last,
+            int tenant) {
+        byte[] from = tenant == 0 ? null : Ints.toByteArray(tenant);
+        byte[] to = tenant == 0 ? null : Ints.toByteArray(tenant + 1);
         try (CompactRangeOptions options =
                 new CompactRangeOptions()
                         .setBottommostLevelCompaction(last)
                         .setExclusiveManualCompaction(false)) {
             for (ColumnFamilyHandle family : families) {
-                database.rocks().compactRange(family, null, null, options);
+                database.rocks().compactRange(family, from, to, options);
             }
         } catch (RocksDBException e) {
             if (e.getStatus() != null
@@ -127,17 +148,51 @@ final class DatabaseMaintenance {
 
     /** The size without the share of rows that pending deletions will remove. */
     static long sizeInUseBytes(Database database) {
+        return fileUse(database).liveBytes() + bufferedBytes(database);
+    }
+
+    /** Each entry of any tenant replaces rows of META, so those are counted in their mirror. */
+    static long defaultBytes(Database database) {
+        long bytes = fileUse(database).liveBytesOfDefault() + database.meta().defaultBytes();
+        try {
+            for (ColumnFamilyHandle family : ofDefault(database)) {
+                bytes += database.rocks().getLongProperty(family, BUFFER_BYTES);
+            }
+        } catch (RocksDBException e) {
+            throw database.failed("read", e);
+        }
+        return bytes;
+    }
+
+    private static List<ColumnFamilyHandle> ofDefault(Database database) {
+        return Stream.concat(
+                        Stream.of(database.metadataFamily()),
+                        Stream.of(
+                                        Keyspace.LATEST,
+                                        Keyspace.HISTORY,
+                                        Keyspace.INDEX,
+                                        Keyspace.LEASE,
+                                        Keyspace.AUTH)
+                                .map(database::family))
+                .toList();
+    }
+
+    private static FileUse fileUse(Database database) {
         long fileBytes = sum(database, List.of(FILE_BYTES));
         FileUse use = database.fileUse;
         if (use.bytes() != fileBytes) {
+            List<ColumnFamilyHandle> ofDefault = ofDefault(database);
             long live = 0;
+            long liveOfDefault = 0;
             for (ColumnFamilyHandle family : database.families()) {
-                live += liveBytes(database.rocks().getColumnFamilyMetaData(family));
+                long bytes = liveBytes(database.rocks().getColumnFamilyMetaData(family));
+                live += bytes;
+                liveOfDefault += ofDefault.contains(family) ? bytes : 0;
             }
-            use = new FileUse(fileBytes, Math.min(fileBytes, live));
+            use = new FileUse(fileBytes, Math.min(fileBytes, live), liveOfDefault);
             database.fileUse = use;
         }
-        return use.liveBytes() + bufferedBytes(database);
+        return use;
     }
 
     /** A deletion is an entry itself, takes next to no space, and removes another one. */

@@ -2,7 +2,10 @@ package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.EngineException;
 import io.metastore.jdk.Threads;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 
 /**
@@ -13,8 +16,15 @@ final class HistoryRelease {
     private static final Logger LOG = Logger.getLogger(HistoryRelease.class);
 
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
+    private final Set<Integer> removedTenants = ConcurrentHashMap.newKeySet();
     private boolean waiting;
     private boolean stopped;
+
+    /** The next run also merges the rows of a removed tenant, however few they are. */
+    void request(Database database, int tenant) {
+        removedTenants.add(tenant);
+        request(database);
+    }
 
     synchronized void request(Database database) {
         if (!waiting && !stopped) {
@@ -37,6 +47,10 @@ final class HistoryRelease {
             return;
         }
         try {
+            for (int tenant : List.copyOf(removedTenants)) {
+                removedTenants.remove(tenant);
+                DatabaseMaintenance.releaseTenant(database, tenant);
+            }
             DatabaseMaintenance.releaseHistory(database);
         } catch (IllegalStateException e) {
             LOG.debug("the engine was closed during a merge", e);

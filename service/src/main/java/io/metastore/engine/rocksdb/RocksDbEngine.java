@@ -265,6 +265,26 @@ public final class RocksDbEngine implements Engine {
     }
 
     @Override
+    public long defaultBytes() {
+        Database database = enter();
+        try {
+            return DatabaseMaintenance.defaultBytes(database);
+        } finally {
+            database.leave();
+        }
+    }
+
+    @Override
+    public void release(int tenant) {
+        Database database = enter();
+        try {
+            database.historyRelease().request(database, tenant);
+        } finally {
+            database.leave();
+        }
+    }
+
+    @Override
     public void defragment() {
         Database database = enter();
         try {

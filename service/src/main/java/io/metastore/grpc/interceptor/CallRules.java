@@ -1,6 +1,7 @@
 package io.metastore.grpc.interceptor;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -10,19 +11,15 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.metastore.api.EtcdError;
 import io.metastore.api.OwnHeaders;
-import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
-import io.metastore.api.etcdserverpb.KVGrpc;
-import io.metastore.api.etcdserverpb.LeaseGrpc;
-import io.metastore.api.etcdserverpb.MaintenanceGrpc;
-import io.metastore.api.v3electionpb.ElectionGrpc;
-import io.metastore.api.v3lockpb.LockGrpc;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.access.Callers;
+import io.metastore.node.access.RequestRow;
 import io.metastore.node.runtime.StandbyException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -51,28 +48,6 @@ public final class CallRules implements ServerInterceptor {
             Metadata.Key.of("client-api-version", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> HAS_LEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
-
-    /** Calls that wait for other clients, although their own sends one message. */
-    private static final Set<String> WAITING =
-            Set.of(
-                    LockGrpc.getLockMethod().getFullMethodName(),
-                    ElectionGrpc.getCampaignMethod().getFullMethodName(),
-                    ElectionGrpc.getObserveMethod().getFullMethodName());
-
-    /** Streams that end by themselves. */
-    private static final Set<String> FINITE =
-            Set.of(
-                    KVGrpc.getRangeStreamMethod().getFullMethodName(),
-                    MaintenanceGrpc.getSnapshotMethod().getFullMethodName());
-
-    /** These calls of one client can be so many or so large that others would wait for them. */
-    private static final Set<String> TAKING_TURNS =
-            Set.of(
-                    AdminGrpc.getSearchMethod().getFullMethodName(),
-                    KVGrpc.getPutMethod().getFullMethodName(),
-                    KVGrpc.getDeleteRangeMethod().getFullMethodName(),
-                    KVGrpc.getTxnMethod().getFullMethodName(),
-                    LeaseGrpc.getLeaseGrantMethod().getFullMethodName());
 
     private final BooleanSupplier leaderKnown;
     private final BooleanSupplier credentialsCount;
@@ -117,21 +92,24 @@ public final class CallRules implements ServerInterceptor {
             return reject(call, EtcdError.NO_LEADER.toStatus());
         }
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
-        String name = method.getFullMethodName();
-        boolean waits = WAITING.contains(name) || !method.getType().clientSendsOneMessage();
-        if (!waits
-                && (method.getType() == MethodDescriptor.MethodType.UNARY
-                        || FINITE.contains(name))) {
-            return start(call, headers, next);
+        RequestRow.Call kind = typeOf(method).call();
+        if (kind != RequestRow.Call.ENDLESS
+                && (kind != RequestRow.Call.FOLLOWS || method.getType().serverSendsOneMessage())) {
+            return start(call, headers, next, kind);
         }
-        if (needsLeader && waits && isStandby()) {
+        if (needsLeader && isStandby()) {
             return reject(call, notPrimary());
         }
         var cuttable = new CuttableCall<>(call, VertxInternals.eventLoop(), endless::remove);
         endless.put(
-                cuttable,
-                new Needs(needsLeader && waits, headers.containsKey(OwnHeaders.ACCEPT_STANDBY)));
-        return cuttable.listen(start(cuttable, headers, next));
+                cuttable, new Needs(needsLeader, headers.containsKey(OwnHeaders.ACCEPT_STANDBY)));
+        return cuttable.listen(start(cuttable, headers, next, kind));
+    }
+
+    /** The row of a method's request. */
+    public static RequestRow typeOf(MethodDescriptor<?, ?> method) {
+        var requests = (MethodDescriptor.PrototypeMarshaller<?>) method.getRequestMarshaller();
+        return RequestRow.of((Message) Objects.requireNonNull(requests.getMessagePrototype()));
     }
 
     /**
@@ -139,12 +117,15 @@ public final class CallRules implements ServerInterceptor {
      * take turns. A streaming call may still be open when that changes.
      */
     private <Q, A> ServerCall.Listener<Q> start(
-            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+            ServerCall<Q, A> call,
+            Metadata headers,
+            ServerCallHandler<Q, A> next,
+            RequestRow.Call kind) {
         MethodDescriptor<Q, A> method = call.getMethodDescriptor();
         if (method.getType().clientSendsOneMessage()
                 && !headers.containsKey(OwnHeaders.ACCEPT_STANDBY)
                 && method.getType().serverSendsOneMessage()
-                && !TAKING_TURNS.contains(method.getFullMethodName())
+                && kind != RequestRow.Call.TURNS
                 && !credentialsCount.getAsBoolean()) {
             return next.startCall(call, headers);
         }

@@ -4,11 +4,14 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.metastore.connection.ClientPipeline;
+import io.metastore.message.MessageWork;
 import io.metastore.message.VertxInternals;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
@@ -16,7 +19,11 @@ import io.vertx.core.http.HttpServerResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +36,8 @@ final class CallResponse {
     private static final int PREFIX_BYTES = 5;
     private static final byte UNCOMPRESSED = 0;
     private static final long NO_ERROR = 0;
+    private static final long INTERNAL_ERROR = 2;
+    private static final Logger LOG = Logger.getLogger(CallResponse.class);
 
     /**
      * Messages from this size on wait outside the heap until the client reads them. The collector
@@ -39,18 +48,33 @@ final class CallResponse {
     /** Larger ones are too large for the allocator's pool. The collector does not copy them. */
     private static final int OFF_HEAP_BYTES_MAX = 4 << 20;
 
+    /** Encoding a larger message would keep the other clients of the event loop waiting. */
+    private static final int ON_LOOP_BYTES_MAX = 256 << 10;
+
+    private final HttpServerRequest request;
     private final HttpServerResponse response;
     private final Channel channel;
+    private final @Nullable MessageWork work;
+    private final Runnable ready;
     private boolean hasMessages;
 
-    CallResponse(HttpServerRequest request) {
+    /** What waits behind a message that another thread encodes; null while there is none. */
+    private @Nullable Deque<Runnable> behind;
+
+    /**
+     * @param ready runs when such a message has been sent
+     */
+    CallResponse(HttpServerRequest request, @Nullable MessageWork work, Runnable ready) {
+        this.request = request;
+        this.work = work;
+        this.ready = ready;
         this.response = request.response();
         this.channel = VertxInternals.channel(request);
         response.putHeader(HttpHeaders.CONTENT_TYPE, GRPC);
     }
 
     boolean isReady() {
-        return !response.closed() && !response.writeQueueFull();
+        return behind == null && !response.closed() && !response.writeQueueFull();
     }
 
     /** Sent with the first message, or with the status if there is no message. */
@@ -59,23 +83,60 @@ final class CallResponse {
     }
 
     void message(MessageLite message) {
+        if (behind != null) {
+            behind.add(() -> message(message));
+            return;
+        }
         if (response.closed()) {
             return;
         }
         hasMessages = true;
         int size = PREFIX_BYTES + message.getSerializedSize();
-        ByteBuf bytes = outsideHeap(size);
-        if (bytes == null) {
-            response.write(
-                    Buffer.buffer(
-                            Unpooled.wrappedBuffer(
-                                    write(message, ByteBuffer.allocate(size)).array())));
+        if (work == null || size <= ON_LOOP_BYTES_MAX) {
+            send(encode(message, size));
             return;
         }
+        behind = new ArrayDeque<>();
+        Runnable counted = ClientPipeline.respond(request, size);
+        work.call(request, 0, () -> encode(message, size))
+                .onComplete(bytes -> encoded(bytes, counted));
+    }
+
+    private void encoded(AsyncResult<ByteBuf> bytes, Runnable counted) {
+        Deque<Runnable> waiting = Objects.requireNonNull(behind);
+        behind = null;
+        if (bytes.succeeded()) {
+            send(bytes.result());
+        } else if (!response.closed()) {
+            LOG.error("cannot encode a response", bytes.cause());
+            response.reset(INTERNAL_ERROR);
+        }
+        counted.run();
+        waiting.forEach(Runnable::run);
+        if (isReady()) {
+            ready.run();
+        }
+    }
+
+    private static ByteBuf encode(MessageLite message, int size) {
+        ByteBuf bytes = outsideHeap(size);
+        if (bytes == null) {
+            return Unpooled.wrappedBuffer(write(message, ByteBuffer.allocate(size)).array());
+        }
         write(message, bytes.nioBuffer(0, size));
-        response.write(Buffer.buffer(bytes.writerIndex(size)))
-                .onSuccess(sent -> bytes.release())
-                .onFailure(reset -> releaseAfterWrites(bytes));
+        return bytes.writerIndex(size);
+    }
+
+    private void send(ByteBuf bytes) {
+        if (response.closed()) {
+            bytes.release();
+        } else if (bytes.isDirect()) {
+            response.write(Buffer.buffer(bytes))
+                    .onSuccess(sent -> bytes.release())
+                    .onFailure(reset -> releaseAfterWrites(bytes));
+        } else {
+            response.write(Buffer.buffer(bytes));
+        }
     }
 
     /** Memory for a large message; null if the message is not, or if there is no such memory. */
@@ -116,6 +177,10 @@ final class CallResponse {
      * stay half-open.
      */
     void end(Status status, Metadata trailers, BooleanSupplier clientHasEnded) {
+        if (behind != null) {
+            behind.add(() -> end(status, trailers, clientHasEnded));
+            return;
+        }
         if (response.closed()) {
             return;
         }

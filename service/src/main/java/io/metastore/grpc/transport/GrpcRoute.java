@@ -66,7 +66,7 @@ public final class GrpcRoute implements Handler<RoutingContext> {
     /** Ends a call that no service has seen. */
     public static void refuse(HttpServerRequest request, Status status) {
         request.resume();
-        new CallResponse(request).end(status, new Metadata(), request::isEnded);
+        new CallResponse(request, null, () -> {}).end(status, new Metadata(), request::isEnded);
     }
 
     private static String path(HttpServerRequest request) {

@@ -10,6 +10,7 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
+import io.metastore.connection.ClientPipeline;
 import io.metastore.message.ClientTls;
 import io.metastore.message.Drain;
 import io.metastore.message.MessageWork;
@@ -38,6 +39,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     private Listener<Q> listener = new Listener<>() {};
 
     private @Nullable Drain drain;
+    private Runnable served = () -> {};
     private boolean ended;
     private boolean cancelled;
 
@@ -48,7 +50,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
             MessageWork work) {
         this.method = method;
         this.request = request;
-        this.response = new CallResponse(request);
+        this.response = new CallResponse(request, work, () -> tell(Listener::onReady));
         boolean single = getMethodDescriptor().getType().clientSendsOneMessage();
         this.messages = new RequestMessages(request, reader, work, this, single);
     }
@@ -74,6 +76,10 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     @Override
     public void received(InputStream message) throws StatusException {
         Q parsed = parse(message);
+        if (getMethodDescriptor().getType().clientSendsOneMessage() && !ended) {
+            served.run();
+            served = ClientPipeline.serve(request, ((MessageLite) parsed).getSerializedSize());
+        }
         tell(service -> service.onMessage(parsed));
     }
 
@@ -130,6 +136,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
         if (!ended) {
             ended = true;
             cancelled = true;
+            served.run();
             guarded(listener::onCancel);
         }
     }
@@ -156,6 +163,7 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     public void close(Status status, Metadata trailers) {
         if (!ended) {
             ended = true;
+            served.run();
             response.end(status, trailers, messages::isBodyEnded);
             guarded(listener::onComplete);
         }

@@ -142,6 +142,11 @@ public final class Caller implements Executor {
         return administrator != null;
     }
 
+    /** Whether it has not signed in, although its tenant asks for that. */
+    public boolean isStranger() {
+        return principal.isAnonymous() && rules.users().get().isEnabled();
+    }
+
     /** Fails unless this caller has the role root. Only a refusal is recorded. */
     CompletionStage<Caller> asRoot() {
         var request = StatusRequest.getDefaultInstance();
@@ -207,7 +212,7 @@ public final class Caller implements Executor {
             Message request,
             Consumer<PermissionCheck> permission,
             Supplier<CompletionStage<T>> change) {
-        RequestKind kind = RequestKind.ofChange(request);
+        RequestKind kind = RequestRow.of(request).kind();
         Supplier<CompletionStage<T>> admitted =
                 kind == RequestKind.STATUS ? change : unlessStuck(change);
         return counted(

@@ -51,7 +51,7 @@ public final class Admission {
         if (!quota.fits(costBytes)) {
             return quota.reject(executor);
         }
-        return clusterQuota.fits(costBytes)
+        return clusterQuota.equals(quota) || clusterQuota.fitsInTenant(costBytes)
                 ? CompletableFuture.completedFuture(null)
                 : clusterQuota.reject(executor);
     }

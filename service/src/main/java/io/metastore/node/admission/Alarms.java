@@ -55,13 +55,14 @@ public final class Alarms {
 
     /** Clears an alarm. Completes on any thread. */
     public CompletionStage<AlarmResponse> clear(long memberId, AlarmType kind) {
-        return submit(
+        var request =
                 AlarmRequest.newBuilder()
                         .setAction(AlarmAction.DEACTIVATE)
                         .setMemberID(memberId)
-                        .setAlarm(kind)
-                        .build(),
-                timer);
+                        .setAlarm(kind);
+        return proposals
+                .submitOwn(Command.newBuilder().setAlarm(request), timer)
+                .thenApply(AlarmResponse.class::cast);
     }
 
     /** Raises an alarm of this member; see {@link #raise}. */
@@ -94,7 +95,8 @@ public final class Alarms {
                         .setMemberID(memberId)
                         .setAlarm(kind)
                         .build();
-        submit(request, timer)
+        proposals
+                .submitOwn(Command.newBuilder().setAlarm(request), timer)
                 .whenComplete(
                         (done, failure) -> {
                             underWay.remove(alarm);

@@ -11,6 +11,18 @@ public final class HeapShares {
 
     private HeapShares() {}
 
+    /** The memory for the long keys of watchers, and for the events that clients do not read. */
+    public static long watchBytes(long heapBytes) {
+        return heapBytes / 16;
+    }
+
+    /**
+     * @param setting {@code index-memory-bytes}
+     */
+    public static long indexBytes(long setting, long heapBytes) {
+        return setting > 0 ? setting : heapBytes / 10;
+    }
+
     /** The largest state that fits on the heap, as the engine counts it. */
     public static long stateBytes(long heapBytes) {
         return Math.max(1, (heapBytes - OWN_BYTES) / 5 * 2);

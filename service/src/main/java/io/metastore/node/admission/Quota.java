@@ -5,6 +5,7 @@ import io.metastore.api.etcdserverpb.AlarmType;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the size of this member's state. The first write that would exceed it raises the alarm
@@ -14,6 +15,7 @@ final class Quota {
     private volatile long bytesMax;
     private final LongSupplier sizeBytes;
     private final Alarms alarms;
+    private @Nullable Ledger ledger;
 
     /**
      * @param bytesMax the quota; negative for none
@@ -22,6 +24,27 @@ final class Quota {
         this.bytesMax = bytesMax;
         this.sizeBytes = sizeBytes;
         this.alarms = alarms;
+    }
+
+    /** Lets the cluster count its tenants as their own quotas do. Before the first write. */
+    void include(Ledger tenants) {
+        ledger = tenants;
+    }
+
+    /** What writes may still add, as of now; at least 0. */
+    long roomBytes() {
+        long max = bytesMax;
+        long size =
+                Math.min(sizeBytes.getAsLong(), ledger == null ? Long.MAX_VALUE : ledger.bytes());
+        return max < 0 ? Long.MAX_VALUE / 2 : Math.max(0, max - size);
+    }
+
+    /**
+     * The same as {@link #fits} for the cluster, and a write that has fitted its tenant's quota.
+     * That ends before this one if the quotas fit.
+     */
+    boolean fitsInTenant(long costBytes) {
+        return fits(costBytes) || (ledger != null && ledger.isAtMost(bytesMax));
     }
 
     /** The configured quota; negative if there is none. */
@@ -40,7 +63,7 @@ final class Quota {
     @SuppressWarnings("FutureReturnValueIgnored") // the next check tries again
     void check() {
         long max = bytesMax;
-        if (max >= 0 && sizeBytes.getAsLong() > max) {
+        if (max >= 0 && sizeBytes.getAsLong() > max && (ledger == null || !ledger.isAtMost(max))) {
             alarms.raiseHere(AlarmType.NOSPACE);
         }
     }
@@ -52,7 +75,10 @@ final class Quota {
      */
     boolean fits(long costBytes) {
         long max = bytesMax;
-        return costBytes == 0 || max < 0 || sizeBytes.getAsLong() + costBytes < max;
+        return costBytes == 0
+                || max < 0
+                || sizeBytes.getAsLong() + costBytes < max
+                || (ledger != null && ledger.isAtMost(max - costBytes - 1));
     }
 
     /**

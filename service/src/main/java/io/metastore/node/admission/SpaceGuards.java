@@ -1,6 +1,7 @@
 package io.metastore.node.admission;
 
 import io.metastore.api.etcdserverpb.AlarmMember;
+import io.metastore.level.Level;
 import io.metastore.metrics.Meters;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.LeaderDiskStatus;
@@ -8,6 +9,8 @@ import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.state.Stores;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Protects the member from running out of space: keeps an eye on the size of its state and on its
@@ -26,6 +29,7 @@ public final class SpaceGuards {
     private final StoreSize storeSize;
     private final Quota quota;
     private final Admission admission;
+    private @Nullable Ledger ledger;
 
     public SpaceGuards(
             SpaceLimits limits,
@@ -49,6 +53,35 @@ public final class SpaceGuards {
         storeSize = cluster.storeSize;
         quota = new Quota(quotaBytes, stores.engine()::sizeBytes, alarms);
         admission = cluster.admission.ofTenant(quota);
+    }
+
+    /**
+     * Lets the quota of the cluster count the tenants as their own quotas do.
+     *
+     * @param tenantsBytes their sum
+     */
+    public void includeTenants(LongSupplier tenantsBytes) {
+        ledger =
+                new Ledger(
+                        stores.engine(),
+                        () ->
+                                stores.level().isAtLeast(Level.LEDGER)
+                                        && stores.tenants().register().isUsed(),
+                        tenantsBytes);
+        quota.include(ledger);
+    }
+
+    /** What "default" takes of the quota of the cluster, which tenants cannot be promised. */
+    public long defaultBytes() {
+        return Ledger.defaultBytes(stores.engine());
+    }
+
+    /** What writes may still add. Slow for the cluster. */
+    public long roomBytes() {
+        if (stores.state().isDefault()) {
+            storeSize.refresh();
+        }
+        return quota.roomBytes();
     }
 
     public void measure(Meters meters) {
@@ -78,7 +111,14 @@ public final class SpaceGuards {
 
     /** Refreshes sizes periodically, so that no request has to wait for that. */
     public void start(TaskScheduler background) {
-        background.every(SIZE_TICK_MILLIS, storeSize::refresh);
+        background.every(
+                SIZE_TICK_MILLIS,
+                () -> {
+                    storeSize.refresh();
+                    if (ledger != null) {
+                        ledger.expire();
+                    }
+                });
         if (stores.storage().writesWholeState()) {
             // The state is on the heap, which must not fill up, regardless of which member proposed
             // the writes.

@@ -1,5 +1,7 @@
 package io.metastore.node.auth;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.metastore.auth.AuthStore;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.Origin;
@@ -7,6 +9,7 @@ import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.NodeEnvironment;
+import java.util.Base64;
 import java.util.concurrent.CompletionStage;
 
 /** Creates the parts that clients sign in with and that manage users. Any thread. */
@@ -15,16 +18,6 @@ public final class Authentication {
     private final Passwords passwords;
     private final SignIn signIn;
     private final AuthService service;
-
-    public Authentication(
-            AuthSettings settings,
-            AuthStore users,
-            LinearizableReads reads,
-            Proposer proposals,
-            Headers headers,
-            NodeEnvironment environment) {
-        this(settings, users, reads, proposals, headers, environment, "");
-    }
 
     /**
      * @param realm what the JSON Web Tokens of this tenant must name; empty for "default"
@@ -50,6 +43,9 @@ public final class Authentication {
                                 TokenKey.randomKey(environment.randomLongs()),
                                 environment.nanoTime()),
                         environment.randomLongs());
+        if (!realm.isEmpty()) {
+            passwords.shareThread();
+        }
         Tokens tokens =
                 settings.jwt() == null
                         ? new SimpleTokens(
@@ -75,6 +71,19 @@ public final class Authentication {
                 "metastore_passwords_rejected_total",
                 "Number of passwords rejected unchecked because too many were waiting.",
                 turns::refused);
+    }
+
+    /**
+     * Whether a tenant must not have a hash, as commands contain it, at a member whose own have
+     * this cost.
+     */
+    public static boolean isTooCostly(String hash, int ownCost) {
+        try {
+            return Passwords.isTooCostly(
+                    new String(Base64.getDecoder().decode(hash), UTF_8), ownCost);
+        } catch (IllegalArgumentException noHash) {
+            return false;
+        }
     }
 
     public void setWaitingPasswordsMax(int max) {

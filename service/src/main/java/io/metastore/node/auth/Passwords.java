@@ -11,6 +11,8 @@ import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
 /**
@@ -26,6 +28,16 @@ final class Passwords {
     private static final String VERSION = "2a";
     private static final int SALT_BYTES = 16;
 
+    /** The library also takes other digits than these. */
+    private static final Pattern COST = Pattern.compile("\\$2.?\\$([^$]*)");
+
+    /**
+     * All tenants share the thread. Each step doubles the time of a check, which is a quarter of a
+     * second here.
+     */
+    private static final int TENANT_COST_MAX = 12;
+
+    private boolean ofTenant;
     private final int cost;
     private final PasswordTurns turns;
     private final RecentPasswords recent;
@@ -59,6 +71,27 @@ final class Passwords {
                     return hash.complete(Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
                 });
         return hash;
+    }
+
+    /** From now on, costly hashes are not checked. */
+    void shareThread() {
+        ofTenant = true;
+    }
+
+    boolean isTooCostly(ByteString hash) {
+        return ofTenant && isTooCostly(hash.toStringUtf8(), cost);
+    }
+
+    /** Whether a tenant must not have a hash, at a member whose own have this cost. */
+    static boolean isTooCostly(String hash, int ownCost) {
+        Matcher start = COST.matcher(hash);
+        return start.lookingAt()
+                && (!start.group(1).matches("[0-9]{2}")
+                        || Integer.parseInt(start.group(1)) > Math.max(TENANT_COST_MAX, ownCost));
+    }
+
+    boolean remembers(ByteString hash, Password sent) {
+        return recent.contains(hash, sent.secret());
     }
 
     private byte[] salt() {

@@ -68,6 +68,25 @@ public final class SignIn implements Authenticator {
                         : new Principal(Author.newBuilder().setUser(name).build()));
     }
 
+    /** Whether none are needed, or these are known to be right without a wait. */
+    public boolean recognizes(Credentials credentials) {
+        AuthState state = users.state();
+        Password password = credentials.password();
+        if (!state.isEnabled()) {
+            return true;
+        }
+        if (password != null) {
+            Account account = state.account(password.user());
+            return account != null && passwords.remembers(account.passwordHash(), password);
+        }
+        try {
+            return credentials.token() != null
+                    && !tokens.verify(state, credentials.token()).user().isEmpty();
+        } catch (EtcdException unknown) {
+            return false;
+        }
+    }
+
     private CompletionStage<Principal> verify(String token, Executor executor) {
         try {
             return CompletableFuture.completedFuture(tokens.verify(users.state(), token));
@@ -118,6 +137,9 @@ public final class SignIn implements Authenticator {
         ByteString hash = account == null ? ByteString.EMPTY : account.passwordHash();
         if (account == null || hash.isEmpty()) {
             throw EtcdError.AUTH_FAILED.exception();
+        }
+        if (passwords.isTooCostly(hash)) {
+            throw EtcdError.PASSWORD_TOO_COSTLY.exception();
         }
         return passwords
                 .matches(hash, password, origin)

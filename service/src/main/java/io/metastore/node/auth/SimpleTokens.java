@@ -25,6 +25,8 @@ final class SimpleTokens implements Tokens {
     /** The same for each tenant besides "default". */
     static final int TENANT_SESSIONS_MAX = 10_000;
 
+    private static final int USUAL_CHARS_MAX = 256;
+
     private int sessionsMax = SESSIONS_MAX;
     private final TokenKey key;
     private final TokenUses uses;
@@ -99,10 +101,12 @@ final class SimpleTokens implements Tokens {
     }
 
     private void remember(String text, Session session, long now) {
-        if (sessions.size() >= sessionsMax) {
+        // A token has the name of its user, which can be long.
+        int max = sessionsMax / (1 + text.length() / USUAL_CHARS_MAX);
+        if (sessions.size() >= max) {
             sessions.values().removeIf(other -> other.usedMillis < now - ttlMillis);
         }
-        if (sessions.size() < sessionsMax) {
+        if (sessions.size() < max) {
             sessions.put(text, session);
         }
     }

@@ -32,11 +32,10 @@ final class TokenKey {
         if (!users.state().tokenKey().isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        Command offer =
+        Command.Builder offer =
                 Command.newBuilder()
-                        .setAuthTokenKey(AuthTokenKey.newBuilder().setKey(randomKey(randomLongs)))
-                        .build();
-        return proposals.submit(offer, executor).thenAccept(done -> {});
+                        .setAuthTokenKey(AuthTokenKey.newBuilder().setKey(randomKey(randomLongs)));
+        return proposals.submitOwn(offer, executor).thenAccept(done -> {});
     }
 
     /** A new secret key. */

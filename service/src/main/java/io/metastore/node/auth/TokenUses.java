@@ -28,14 +28,13 @@ final class TokenUses {
      * @param expiredMillis tokens that were last used before this have expired
      */
     void share(ByteString token, long usedMillis, long expiredMillis) {
-        proposals.submit(
+        proposals.submitOwn(
                 Command.newBuilder()
                         .setAuthTokenUse(
                                 AuthTokenUse.newBuilder()
                                         .setToken(token)
                                         .setUsedUnixMillis(usedMillis)
-                                        .setExpiredUnixMillis(expiredMillis))
-                        .build(),
+                                        .setExpiredUnixMillis(expiredMillis)),
                 Runnable::run);
     }
 }

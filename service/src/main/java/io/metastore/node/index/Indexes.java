@@ -16,6 +16,7 @@ import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.query.IndexedField;
 import io.metastore.query.Query;
 import io.metastore.query.QueryException;
+import io.metastore.turns.Budget;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,7 +42,7 @@ public final class Indexes {
 
     private final MvccStore store;
     private final IndexStore declarations;
-    private final IndexMemory memory;
+    private final Budget memory;
     private final CorruptionGuard guard;
     private final NodeEnvironment environment;
     private final AtomicBoolean running = new AtomicBoolean();
@@ -54,7 +55,7 @@ public final class Indexes {
     public Indexes(
             MvccStore store,
             IndexStore declarations,
-            IndexMemory memory,
+            Budget memory,
             CorruptionGuard guard,
             NodeEnvironment environment) {
         this.store = store;

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the memory that the requests and responses of all clients take in this member: requests
@@ -21,6 +22,9 @@ import java.util.function.LongSupplier;
  * yet. What does not fit waits for a moment and is then rejected. Any thread.
  *
  * <p>Invariant: the memory in use is the sum of the open {@link Reservation}s.
+ *
+ * <p>A tenant has a {@link #part}. What it takes counts there and in the whole, and it waits for
+ * its own share before it waits with the others.
  */
 public final class MessageMemory {
     /** A connection whose messages take memory. Any thread. */
@@ -39,6 +43,9 @@ public final class MessageMemory {
         private long bytes;
         private boolean closed;
 
+        /** The same in the whole, if this is in a part. */
+        private volatile @Nullable Reservation outer;
+
         private Reservation(long bytes) {
             this.bytes = bytes;
         }
@@ -55,7 +62,12 @@ public final class MessageMemory {
             if (newBytes < 0 || newBytes > RESERVATION_BYTES_MAX) {
                 throw new IllegalArgumentException("a reservation of " + newBytes + " bytes");
             }
-            if (set(newBytes) < 0 && queued) {
+            long more = set(newBytes);
+            Reservation inWhole = outer;
+            if (inWhole != null) {
+                inWhole.resize(newBytes);
+            }
+            if (more < 0 && queued) {
                 admitWaiting();
             }
         }
@@ -65,7 +77,15 @@ public final class MessageMemory {
             if (closed) {
                 return true;
             }
-            if (!tryUse(moreBytes, usedMax)) {
+            Reservation inWhole = outer;
+            // A response to a command cannot wait, so only the whole bounds it.
+            if (!tryUse(
+                    moreBytes,
+                    inWhole == null || usedMax > bytesMax ? usedMax : usedMaxFor(bytes))) {
+                return false;
+            }
+            if (inWhole != null && !inWhole.tryGrow(moreBytes, usedMax)) {
+                used.addAndGet(-moreBytes);
                 return false;
             }
             bytes += moreBytes;
@@ -77,6 +97,10 @@ public final class MessageMemory {
         public void close() {
             synchronized (this) {
                 closed = true;
+            }
+            Reservation inWhole = outer;
+            if (inWhole != null) {
+                inWhole.close();
             }
             resize(0);
         }
@@ -101,10 +125,14 @@ public final class MessageMemory {
     private record Waiting(long bytes, long deadlineNanos, CompletableFuture<Reservation> room) {}
 
     private final long bytesMax;
+    private final long shareBytes;
+    private final @Nullable MessageMemory whole;
     private final long waitNanosMax;
     private final long stallNanosMax;
     private final LongSupplier nanoTime;
     private final AtomicLong used = new AtomicLong();
+    private final AtomicLong requestBytes = new AtomicLong();
+    private final Set<MessageMemory> waitingParts = ConcurrentHashMap.newKeySet();
     private final LongAdder refusals = new LongAdder();
     private final LongAdder dropped = new LongAdder();
 
@@ -127,6 +155,46 @@ public final class MessageMemory {
         this.waitNanosMax = waitMillisMax * 1_000_000;
         this.stallNanosMax = stallMillisMax * 1_000_000;
         this.nanoTime = nanoTime;
+        shareBytes = bytesMax;
+        whole = null;
+    }
+
+    private MessageMemory(MessageMemory whole, int shares) {
+        this.whole = whole;
+        bytesMax = whole.bytesMax;
+        shareBytes = bytesMax / shares;
+        waitNanosMax = whole.waitNanosMax;
+        stallNanosMax = whole.stallNanosMax;
+        nanoTime = whole.nanoTime;
+    }
+
+    /** One of so many shares. A single response may be larger, while the part holds little else. */
+    public MessageMemory part(int shares) {
+        return new MessageMemory(this, shares);
+    }
+
+    private long usedMaxFor(long ownBytes) {
+        return used.get() - ownBytes <= shareBytes / 4 ? bytesMax : shareBytes;
+    }
+
+    /** Notes how much of what is in use belongs to requests. */
+    public void countRequests(long moreBytes) {
+        if (whole != null) {
+            requestBytes.addAndGet(moreBytes);
+        }
+    }
+
+    /** Whether so much is free now. It does not wait behind others. */
+    boolean hasRoom(long bytes) {
+        return used.get() + bytes <= usedMaxFor(0) && (whole == null || whole.hasRoom(bytes));
+    }
+
+    /** Whether large requests must be rejected. A tenant's own responses leave room for some. */
+    public boolean isFull() {
+        return whole == null
+                ? used.get() >= bytesMax
+                : whole.isFull()
+                        || (used.get() >= shareBytes && requestBytes.get() >= shareBytes / 4);
     }
 
     public void measure(Meters meters) {
@@ -163,15 +231,21 @@ public final class MessageMemory {
 
     /** Whether more than half of the memory is in use, or responses wait for it. */
     boolean isShort() {
-        return queued || used.get() > bytesMax / 2;
+        return queued || used.get() > shareBytes / 2 || (whole != null && whole.isShort());
     }
 
     public void add(Holder holder) {
         holders.add(holder);
+        if (whole != null) {
+            whole.add(holder);
+        }
     }
 
     public void remove(Holder holder) {
         holders.remove(holder);
+        if (whole != null) {
+            whole.remove(holder);
+        }
     }
 
     /** Connections closed because others waited for their memory. */
@@ -181,7 +255,9 @@ public final class MessageMemory {
 
     /** An empty reservation. */
     public Reservation open() {
-        return new Reservation(0);
+        var reservation = new Reservation(0);
+        reservation.outer = whole == null ? null : whole.open();
+        return reservation;
     }
 
     private boolean tryUse(long bytes, long usedMax) {
@@ -192,6 +268,9 @@ public final class MessageMemory {
     /** Counts a message that was rejected for lack of memory. */
     public void refused() {
         refusals.increment();
+        if (whole != null) {
+            whole.refused();
+        }
     }
 
     /**
@@ -200,6 +279,23 @@ public final class MessageMemory {
      * @return completes on any thread; fails with TOO_MANY_REQUESTS after a while
      */
     CompletionStage<Reservation> await(long bytes) {
+        MessageMemory all = whole;
+        return all == null ? enqueue(bytes) : enqueue(bytes).thenCompose(own -> inWhole(all, own));
+    }
+
+    private static CompletionStage<Reservation> inWhole(MessageMemory all, Reservation own) {
+        return all.await(own.bytes())
+                .whenComplete(
+                        (outer, failure) -> {
+                            own.outer = outer;
+                            if (failure != null) {
+                                own.close();
+                            }
+                        })
+                .thenApply(outer -> own);
+    }
+
+    private CompletionStage<Reservation> enqueue(long bytes) {
         Waiting waiting =
                 new Waiting(
                         Math.min(bytes, bytesMax),
@@ -210,6 +306,9 @@ public final class MessageMemory {
             queued = true;
         }
         admitWaiting();
+        if (whole != null && queued) {
+            whole.waitingParts.add(this);
+        }
         return waiting.room();
     }
 
@@ -223,6 +322,13 @@ public final class MessageMemory {
         }
         refuseLate();
         admitWaiting();
+        for (MessageMemory part : List.copyOf(waitingParts)) {
+            waitingParts.remove(part);
+            part.tick();
+            if (part.queued) {
+                waitingParts.add(part);
+            }
+        }
     }
 
     /** Closes those with the most memory first, until half of the memory is free. */
@@ -238,12 +344,12 @@ public final class MessageMemory {
                         .toList();
         long left = used.get();
         for (Still next : still) {
-            if (left <= bytesMax / 2) {
+            if (left <= (whole == null ? bytesMax / 2 : shareBytes / 4)) {
                 return;
             }
             left -= next.bytes();
             if (holders.remove(next.holder())) {
-                dropped.increment();
+                (whole == null ? this : whole).dropped.increment();
                 next.holder().drop();
             }
         }
@@ -267,7 +373,7 @@ public final class MessageMemory {
     private void admitWaiting() {
         List<Waiting> admitted = new ArrayList<>();
         synchronized (queue) {
-            while (!queue.isEmpty() && tryUse(queue.peekFirst().bytes(), bytesMax)) {
+            while (!queue.isEmpty() && tryUse(queue.peekFirst().bytes(), usedMaxFor(0))) {
                 admitted.add(queue.removeFirst());
             }
             queued = !queue.isEmpty();

@@ -15,6 +15,16 @@ public final class WatchPages implements PageReads {
     }
 
     @Override
+    public boolean hasRoom(long bytes) {
+        return bytes <= ResponseRoom.FREE_BYTES || responses.memory().hasRoom(bytes);
+    }
+
+    @Override
+    public CompletionStage<Runnable> awaitRoom(long bytes) {
+        return responses.memory().await(bytes).thenApply(held -> held::close);
+    }
+
+    @Override
     public <T> CompletionStage<Held<T>> run(Function<AnswerRoom, T> read) {
         return responses
                 .buildHeld(read)

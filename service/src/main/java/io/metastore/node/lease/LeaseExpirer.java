@@ -87,20 +87,19 @@ public final class LeaseExpirer {
         if (!expired.isEmpty()) {
             submit(
                     Command.newBuilder()
-                            .setLeaseExpiry(LeaseExpiry.newBuilder().addAllIds(expired))
-                            .build());
+                            .setLeaseExpiry(LeaseExpiry.newBuilder().addAllIds(expired)));
         }
         return !expired.isEmpty();
     }
 
     private void moveClock() {
-        submit(Command.newBuilder().setLeaseClockTick(LeaseClockTick.getDefaultInstance()).build());
+        submit(Command.newBuilder().setLeaseClockTick(LeaseClockTick.getDefaultInstance()));
     }
 
-    private void submit(Command command) {
+    private void submit(Command.Builder command) {
         inFlight.incrementAndGet();
         proposals
-                .submit(command, timer)
+                .submitOwn(command, timer)
                 .whenComplete((done, failure) -> inFlight.decrementAndGet());
     }
 }

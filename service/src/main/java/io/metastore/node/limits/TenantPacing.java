@@ -2,34 +2,6 @@ package io.metastore.node.limits;
 
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
-import io.metastore.api.admin.ChangeModeRequest;
-import io.metastore.api.admin.CheckOverridesRequest;
-import io.metastore.api.admin.FinishUpgradeRequest;
-import io.metastore.api.admin.ImportRequest;
-import io.metastore.api.admin.LogLevelRequest;
-import io.metastore.api.admin.ReloadSettingsRequest;
-import io.metastore.api.admin.UpgradeStatusRequest;
-import io.metastore.api.etcdserverpb.AlarmRequest;
-import io.metastore.api.etcdserverpb.CompactionRequest;
-import io.metastore.api.etcdserverpb.DowngradeRequest;
-import io.metastore.api.etcdserverpb.HashKVRequest;
-import io.metastore.api.etcdserverpb.HashRequest;
-import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
-import io.metastore.api.etcdserverpb.MemberAddRequest;
-import io.metastore.api.etcdserverpb.MemberPromoteRequest;
-import io.metastore.api.etcdserverpb.MemberRemoveRequest;
-import io.metastore.api.etcdserverpb.MemberUpdateRequest;
-import io.metastore.api.etcdserverpb.MoveLeaderRequest;
-import io.metastore.api.etcdserverpb.SnapshotRequest;
-import io.metastore.api.tenant.AddTenantRequest;
-import io.metastore.api.tenant.BeginTenantRestoreRequest;
-import io.metastore.api.tenant.FinishTenantRestoreRequest;
-import io.metastore.api.tenant.GetTenantRequest;
-import io.metastore.api.tenant.ListRepeatableWritesRequest;
-import io.metastore.api.tenant.ListTenantsRequest;
-import io.metastore.api.tenant.PlaceTenantRequest;
-import io.metastore.api.tenant.RemoveTenantRequest;
-import io.metastore.api.tenant.SetTenantRequest;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.engine.Engine;
 import io.metastore.engine.LongScanException;
@@ -38,9 +10,10 @@ import io.metastore.mvcc.hash.StoreHasher;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Pacing;
 import io.metastore.node.access.RequestKind;
+import io.metastore.node.access.RequestRow;
+import io.metastore.node.access.RequestRow.Charge;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.TaskScheduler;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -57,8 +30,11 @@ public final class TenantPacing implements Pacing {
     /** Below the time after which clients usually give up. */
     static final long WAIT_MILLIS_MAX = 3000;
 
-    /** Ranges may cover this many keys for each write that the tenant may make. */
-    static final int KEYS_PER_WRITE_RATE = 10;
+    /** A copy must catch up with a tenant that writes at its limit at three members. */
+    public static final int IMPORT_FACTOR = 4;
+
+    /** For the few requests that need no user. */
+    private static final long STRANGERS_PER_SECOND = 100;
 
     /** So many keys are counted on the event loop. */
     private static final int BRIEF_KEYS_MAX = 256;
@@ -66,43 +42,15 @@ public final class TenantPacing implements Pacing {
     /** A control plane lists all it has when it starts, and a large deletion is rare. */
     static final int LARGE_BURST_SECONDS = 4;
 
-    /**
-     * The interfaces do not offer these to a tenant. Should one do so by mistake, its root is still
-     * no administrator.
-     */
-    private static final Set<Class<? extends Message>> OF_CLUSTER =
-            Set.of(
-                    MemberAddRequest.class,
-                    MemberRemoveRequest.class,
-                    MemberUpdateRequest.class,
-                    MemberPromoteRequest.class,
-                    MoveLeaderRequest.class,
-                    DowngradeRequest.class,
-                    FinishUpgradeRequest.class,
-                    UpgradeStatusRequest.class,
-                    ReloadSettingsRequest.class,
-                    CheckOverridesRequest.class,
-                    LogLevelRequest.class,
-                    AddTenantRequest.class,
-                    GetTenantRequest.class,
-                    ListTenantsRequest.class,
-                    SetTenantRequest.class,
-                    RemoveTenantRequest.class,
-                    BeginTenantRestoreRequest.class,
-                    FinishTenantRestoreRequest.class,
-                    PlaceTenantRequest.class,
-                    ListRepeatableWritesRequest.class);
-
-    private static final Set<Class<? extends Message>> OF_ADMINISTRATOR =
-            Set.of(ChangeModeRequest.class, ImportRequest.class);
-
     private final Supplier<TenantLimits> limits;
     private final Engine engine;
     private final Executor workers;
     private final TaskScheduler timer;
     private final TokenBucket writes;
     private final TokenBucket writtenBytes;
-    private final TokenBucket coveredKeys;
+    private final TokenBucket importedBytes;
+    private final TokenBucket strangers;
+    private final WriteTime time;
     private final TokenBucket reads;
     private final TokenBucket readBytes;
 
@@ -120,7 +68,9 @@ public final class TenantPacing implements Pacing {
             Engine engine,
             TenantCounts counts,
             TenantThreads threads,
-            NodeEnvironment environment) {
+            NodeEnvironment environment,
+            WriteTime time) {
+        this.time = time;
         this.limits = limits;
         this.engine = engine;
         this.counts = counts;
@@ -129,7 +79,8 @@ public final class TenantPacing implements Pacing {
         LongSupplier clock = environment.nanoTime();
         writes = new TokenBucket(1, clock);
         writtenBytes = new TokenBucket(1, clock);
-        coveredKeys = new TokenBucket(LARGE_BURST_SECONDS, clock);
+        importedBytes = new TokenBucket(LARGE_BURST_SECONDS, clock);
+        strangers = new TokenBucket(1, clock);
         reads = new TokenBucket(1, clock);
         readBytes = threads.readBytes();
         compactions = new TokenBucket(LARGE_BURST_SECONDS, clock);
@@ -142,13 +93,14 @@ public final class TenantPacing implements Pacing {
         Stream.of(
                         writes,
                         writtenBytes,
-                        coveredKeys,
+                        importedBytes,
                         reads,
                         readBytes,
                         keepAlives,
                         wholeReads,
                         compactions)
                 .forEach(TokenBucket::forgive);
+        time.forgive();
     }
 
     @Override
@@ -157,11 +109,22 @@ public final class TenantPacing implements Pacing {
             RequestKind kind,
             Caller caller,
             Supplier<CompletionStage<T>> operation) {
-        if (OF_CLUSTER.contains(request.getClass())
-                || (!caller.hasEntered() && OF_ADMINISTRATOR.contains(request.getClass()))) {
+        RequestRow type = RequestRow.of(request);
+        // The interfaces do not offer the others. Should one do so by mistake, a tenant's root is
+        // still no administrator.
+        if (!type.isOfTenant(false) && !caller.hasEntered()) {
             throw EtcdError.NOT_FOR_TENANTS.exception();
         }
-        CompletionStage<T> result = pace(request, kind, caller, operation);
+        Charge charge =
+                type.charge() == Charge.WRITE && kind != type.kind() ? Charge.READ : type.charge();
+        if (caller.isStranger() && charge != Charge.NONE) {
+            if (strangers.waitNanos() > 0) {
+                throw EtcdError.TENANT_STRANGER.exception();
+            }
+            strangers.take(1, STRANGERS_PER_SECOND);
+            return operation.get();
+        }
+        CompletionStage<T> result = pace(request, charge, caller, operation);
         if (caller.hasEntered()) {
             return result;
         }
@@ -170,44 +133,61 @@ public final class TenantPacing implements Pacing {
     }
 
     private <T> CompletionStage<T> pace(
-            Message request,
-            RequestKind kind,
-            Caller caller,
-            Supplier<CompletionStage<T>> operation) {
+            Message request, Charge charge, Caller caller, Supplier<CompletionStage<T>> operation) {
         TenantLimits now = limits.get();
-        if (request instanceof CompactionRequest && !caller.hasEntered()) {
-            counts.writes.increment();
-            return paced(
-                    compactions,
-                    Math.min(engine.sizeBytes(), StoreHasher.COMPACTION_BYTES_MAX),
-                    now.getReadBytesPerSecond(),
-                    caller,
-                    () -> write(request, now, caller, operation));
+        boolean writing =
+                charge == Charge.WRITE || charge == Charge.COMPACTION || charge == Charge.IMPORT;
+        if (charge != Charge.NONE) {
+            (writing ? counts.writes : counts.reads).increment();
         }
-        // Even a list of alarms goes through the log.
-        if (kind == RequestKind.WRITE || request instanceof AlarmRequest) {
-            counts.writes.increment();
-            return write(request, now, caller, operation);
-        }
-        counts.reads.increment();
-        if (caller.hasEntered()) {
-            // A flood of the tenant must not hold up its backup.
+        // A flood of the tenant must not hold up its backup.
+        if (caller.hasEntered() && !writing) {
             return operation.get();
         }
-        if (request instanceof LeaseKeepAliveRequest) {
-            return paced(keepAlives, 1, now.getReadsPerSecond(), caller, operation);
-        }
-        if (request instanceof SnapshotRequest
-                || request instanceof HashKVRequest
-                || request instanceof HashRequest) {
-            return paced(
-                    wholeReads, engine.sizeBytes(), now.getReadBytesPerSecond(), caller, operation);
-        }
+        return switch (charge) {
+            case NONE -> operation.get();
+            case READ -> read(now, caller, operation);
+            case WRITE -> write(request, now, caller, operation);
+            case KEEPALIVE -> paced(keepAlives, 1, now.getReadsPerSecond(), caller, operation);
+            case WHOLE ->
+                    paced(
+                            wholeReads,
+                            engine.sizeBytes(),
+                            now.getReadBytesPerSecond(),
+                            caller,
+                            operation);
+            case COMPACTION ->
+                    caller.hasEntered()
+                            ? write(request, now, caller, operation)
+                            : paced(
+                                    compactions,
+                                    Math.min(engine.sizeBytes(), StoreHasher.COMPACTION_BYTES_MAX),
+                                    now.getReadBytesPerSecond(),
+                                    caller,
+                                    () -> write(request, now, caller, operation));
+            case IMPORT -> imported(request.getSerializedSize(), now, caller, operation);
+        };
+    }
+
+    private <T> CompletionStage<T> read(
+            TenantLimits now, Caller caller, Supplier<CompletionStage<T>> operation) {
         long waitNanos =
                 admitted(
                         Math.max(reads.waitNanos(), readBytes.waitNanos()), EtcdError.TENANT_READS);
         reads.take(1, now.getReadsPerSecond());
         return charged(after(waitNanos, caller, operation), now);
+    }
+
+    /**
+     * Its parts come one at a time, and none is larger than the rate of a second. So none is
+     * refused.
+     */
+    private <T> CompletionStage<T> imported(
+            long bytes, TenantLimits now, Caller caller, Supplier<CompletionStage<T>> operation) {
+        importedBytes.limitDebt(TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX));
+        long waitNanos = importedBytes.waitNanos();
+        importedBytes.take(bytes, IMPORT_FACTOR * now.getWriteBytesPerSecond());
+        return after(waitNanos, caller, operation);
     }
 
     @Override
@@ -234,26 +214,20 @@ public final class TenantPacing implements Pacing {
             Caller caller,
             Supplier<CompletionStage<T>> operation) {
         var covered = new CoveredKeys(request);
-        long waitNanos = Math.max(writes.waitNanos(), writtenBytes.waitNanos());
-        if (covered.hasRanges()) {
-            waitNanos = Math.max(waitNanos, coveredKeys.waitNanos());
-        }
-        waitNanos = admitted(waitNanos, EtcdError.TENANT_WRITES);
+        long waitNanos =
+                admitted(
+                        Math.max(writes.waitNanos(), writtenBytes.waitNanos()),
+                        EtcdError.TENANT_WRITES);
         writes.take(covered.changes(), now.getWritesPerSecond());
         writtenBytes.take(request.getSerializedSize(), now.getWriteBytesPerSecond());
-        return charged(
-                after(
-                        waitNanos,
-                        caller,
-                        covered.hasRanges()
-                                ? () -> ranged(covered, now, caller, operation)
-                                : operation),
-                now);
+        Supplier<CompletionStage<T>> timed =
+                covered.hasRanges()
+                        ? () -> ranged(covered, now, caller, operation)
+                        : () -> time.run(covered.expectedNanos(0), caller.executor(), operation);
+        return charged(after(waitNanos, caller, timed), now);
     }
 
-    /**
-     * Many such writes may have been admitted before the first was counted, so each waits again.
-     */
+    /** Time can be charged only afterwards, so this bounds how long a single write takes. */
     private <T> CompletionStage<T> ranged(
             CoveredKeys covered,
             TenantLimits now,
@@ -266,17 +240,16 @@ public final class TenantPacing implements Pacing {
                                 counts.refusals.increment();
                                 throw EtcdError.TENANT_KEYS_PER_WRITE.exception();
                             }
-                            long waitNanos =
-                                    admitted(coveredKeys.waitNanos(), EtcdError.TENANT_WRITES);
-                            coveredKeys.take(keys, KEYS_PER_WRITE_RATE * now.getWritesPerSecond());
-                            return after(waitNanos, caller, operation);
+                            return time.run(
+                                    covered.expectedNanos(keys), caller.executor(), operation);
                         });
     }
 
     private CompletionStage<Long> count(CoveredKeys covered, long max, Caller caller) {
         try (Snapshot state = engine.briefSnapshot()) {
-            long keys = covered.count(state, state.countsWithoutScan() ? max : BRIEF_KEYS_MAX);
-            if (keys < BRIEF_KEYS_MAX || state.countsWithoutScan()) {
+            boolean quick = state.countsWithoutScan() && !covered.hasPastRanges();
+            long keys = covered.count(state, quick ? max : BRIEF_KEYS_MAX);
+            if (keys < BRIEF_KEYS_MAX || quick) {
                 return CompletableFuture.completedFuture(keys);
             }
         } catch (LongScanException manyDeleted) {

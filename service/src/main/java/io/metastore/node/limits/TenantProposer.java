@@ -1,7 +1,5 @@
 package io.metastore.node.limits;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AlarmRequest.AlarmAction;
@@ -10,11 +8,12 @@ import io.metastore.auth.AuthState;
 import io.metastore.command.Command;
 import io.metastore.command.TenantRecord;
 import io.metastore.mvcc.AnswerRoom;
+import io.metastore.node.auth.Authentication;
 import io.metastore.node.replication.Proposals;
 import io.metastore.node.replication.Proposer;
 import io.metastore.tenant.TenantRules;
 import io.metastore.tracing.RequestTrace;
-import java.util.Base64;
+import io.metastore.turns.Budget;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -22,8 +21,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,18 +28,11 @@ import org.jspecify.annotations.Nullable;
  * turns like one client, and has a quarter of the room. Any thread.
  */
 public final class TenantProposer implements Proposer {
-    /** A tenant has at most one part in so many of what the member has for all. */
-    public static final int SHARES = 4;
 
     /** Each change of users and roles takes the apply thread time for all of them. */
     private static final int USERS_MAX = 10_000;
 
     private static final int USER_BYTES_MAX = 256 << 10;
-
-    /** The thread that checks passwords is that of all tenants. */
-    private static final int HASH_COST_MAX = 12;
-
-    private static final Pattern HASH = Pattern.compile("\\$2.?\\$([0-9]{2})");
 
     private static final int ALARMS_MAX = 32;
 
@@ -106,8 +96,8 @@ public final class TenantProposer implements Proposer {
     }
 
     private @Nullable EtcdError refusal(Command command) {
-        if (waiting.get() >= Math.max(1, proposals.waitingMax() / SHARES)
-                || waitingBytes.get() > proposals.waitingBytesMax() / SHARES) {
+        if (waiting.get() >= Math.max(1, proposals.waitingMax() / Budget.SHARES)
+                || waitingBytes.get() > proposals.waitingBytesMax() / Budget.SHARES) {
             return EtcdError.TENANT_SHARE;
         }
         AuthState users = stores.auth().state();
@@ -129,10 +119,14 @@ public final class TenantProposer implements Proposer {
             case AUTH_ROLE_GRANT_PERMISSION ->
                     ofGrowth(command, users.role(command.getAuthRoleGrantPermission().getName()));
             case AUTH_USER_CHANGE_PASSWORD ->
-                    isCostly(command.getAuthUserChangePassword().getHashedPassword())
+                    Authentication.isTooCostly(
+                                            command.getAuthUserChangePassword().getHashedPassword(),
+                                            ownHashCost)
                                     || command.getSerializedSize() > USER_BYTES_MAX
                             ? EtcdError.TENANT_USERS
                             : null;
+            // Its user only has to sign in again at another member.
+            case AUTH_TOKEN_USE -> ofGrowth(command, null);
             default -> null;
         };
     }
@@ -148,14 +142,9 @@ public final class TenantProposer implements Proposer {
                 : null;
     }
 
-    private boolean isCostly(String hash) {
-        try {
-            Matcher start = HASH.matcher(new String(Base64.getDecoder().decode(hash), US_ASCII));
-            return start.lookingAt()
-                    && Integer.parseInt(start.group(1)) > Math.max(HASH_COST_MAX, ownHashCost);
-        } catch (IllegalArgumentException noHash) {
-            return false;
-        }
+    @Override
+    public void failed(Command own, Throwable failure) {
+        proposals.failed(own.toBuilder().setTenant(tenant.get().getNumber()).build(), failure);
     }
 
     @Override

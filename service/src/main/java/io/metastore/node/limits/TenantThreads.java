@@ -22,10 +22,10 @@ public final class TenantThreads implements NodeExecutors {
     static final int WAITING_MAX = 256;
 
     /** After a quiet time, the share of so many seconds can be used at once. */
-    private static final int BURST_SECONDS = 5;
+    static final int BURST_SECONDS = 5;
 
     private static final long BUSY_MILLIS = 100;
-    private static final long NANOS_PER_PERCENT = 10_000_000;
+    static final long NANOS_PER_PERCENT = 10_000_000;
 
     private final NodeExecutors node;
     private final TaskScheduler timer;
@@ -73,6 +73,11 @@ public final class TenantThreads implements NodeExecutors {
     private long briefDebtNanos() {
         long nanos = readBytes.waitNanos();
         return TimeUnit.NANOSECONDS.toMillis(nanos) > TenantPacing.WAIT_MILLIS_MAX ? 0 : nanos;
+    }
+
+    /** Charges a large read, or the work that it causes on another thread. */
+    public void charge(long nanos) {
+        time.take(nanos, percent.getAsLong() * NANOS_PER_PERCENT);
     }
 
     /** What the tenant's responses are charged to. */
@@ -137,7 +142,7 @@ public final class TenantThreads implements NodeExecutors {
             try {
                 task.run();
             } finally {
-                time.take(timer.nanoTime() - startNanos, percent.getAsLong() * NANOS_PER_PERCENT);
+                charge(timer.nanoTime() - startNanos);
                 boolean more;
                 synchronized (this) {
                     tasks.remove();

@@ -37,6 +37,11 @@ final class TokenBucket {
                         + (long) ((double) tokens / (double) perSecond * NANOS_PER_SECOND);
     }
 
+    /** Lets off what would take longer than this to pay. */
+    synchronized void limitDebt(long nanos) {
+        paidNanos -= Math.max(0, waitNanos() - nanos);
+    }
+
     /** The debt was counted at a rate that no longer holds. */
     synchronized void forgive() {
         paidNanos -= waitNanos();

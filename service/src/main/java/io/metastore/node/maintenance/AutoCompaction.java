@@ -90,7 +90,7 @@ final class AutoCompaction {
         LOG.debugf("starting auto compaction revision=%d", target);
         CompactionRequest request = CompactionRequest.newBuilder().setRevision(target).build();
         proposals
-                .submit(Command.newBuilder().setCompaction(request).build(), timer)
+                .submitOwn(Command.newBuilder().setCompaction(request), timer)
                 .whenComplete((done, failure) -> ended(target, failure));
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -21,14 +22,30 @@ import org.jspecify.annotations.Nullable;
  * has its own engine snapshot and thread; writes continue in the meantime. Any thread.
  */
 public final class BackupService {
+    /**
+     * How many backups may be sent at once. The administrator has as many again in a tenant,
+     * whatever its clients do.
+     */
+    public record Permits(Semaphore ofClients, Semaphore ofAdministrator) {
+        public Permits(int each) {
+            this(new Semaphore(each), new Semaphore(each));
+        }
+
+        Semaphore of(Caller caller) {
+            return caller.hasEntered() ? ofAdministrator : ofClients;
+        }
+    }
+
     private final Engine engine;
     private final Executor threads;
     private final LongConsumer sentNanos;
     private final LongSupplier nanoTime;
-    private final Semaphore free;
+    private final Permits own;
 
-    /** Of all tenants besides "default" together; null there. */
-    private @Nullable Semaphore shared;
+    /**
+     * Of all tenants besides "default" together; null there. A slow client gives its permit back.
+     */
+    private @Nullable Permits shared;
 
     private final AtomicLong sent = new AtomicLong();
 
@@ -44,14 +61,14 @@ public final class BackupService {
             LongConsumer sentNanos,
             LongSupplier nanoTime) {
         this.engine = engine;
-        this.free = new Semaphore(backupsMax);
+        this.own = new Permits(backupsMax);
         this.threads = threads;
         this.sentNanos = sentNanos;
         this.nanoTime = nanoTime;
     }
 
     /** Lets this tenant take turns with others. */
-    public BackupService within(Semaphore ofAllTenants) {
+    public BackupService within(Permits ofAllTenants) {
         shared = ofAllTenants;
         return this;
     }
@@ -83,33 +100,35 @@ public final class BackupService {
     }
 
     private BackupStream open(boolean alone, Caller caller, Runnable available) {
+        Semaphore free = own.of(caller);
+        Semaphore turns = shared == null ? new Semaphore(1) : shared.of(caller);
         if (!free.tryAcquire()) {
             throw new EtcdException(EtcdError.TOO_MANY_REQUESTS);
         }
-        if (shared != null && !shared.tryAcquire()) {
+        if (!turns.tryAcquire()) {
             free.release();
             throw new EtcdException(EtcdError.TOO_MANY_REQUESTS);
         }
         BackupStream stream = new BackupStream(caller, available);
         try {
-            threads.execute(() -> send(stream, alone));
+            threads.execute(() -> send(stream, alone, free, turns));
         } catch (RejectedExecutionException e) {
             throw new EtcdException(EtcdError.STOPPED);
         }
         return stream;
     }
 
-    private void send(BackupStream stream, boolean alone) {
+    private void send(BackupStream stream, boolean alone, Semaphore free, Semaphore turns) {
+        var hasTurn = new AtomicBoolean(true);
+        Runnable endTurn = () -> turns.release(hasTurn.getAndSet(false) ? 1 : 0);
         long startNanos = nanoTime.getAsLong();
         try {
-            if (stream.send(engine, alone)) {
+            if (stream.send(engine, alone, endTurn)) {
                 sent.incrementAndGet();
                 sentNanos.accept(nanoTime.getAsLong() - startNanos);
             }
         } finally {
-            if (shared != null) {
-                shared.release();
-            }
+            endTurn.run();
             free.release();
         }
     }

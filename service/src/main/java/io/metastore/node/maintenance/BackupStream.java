@@ -1,5 +1,6 @@
 package io.metastore.node.maintenance;
 
+import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
 import io.metastore.engine.Engine;
@@ -24,6 +25,9 @@ public final class BackupStream implements AutoCloseable {
     /** How long a client may take no message before its backup is aborted. */
     private static final long STALL_SECONDS_MAX = 300;
 
+    /** A client that makes its thread wait for so long is slow. */
+    private static final long SLOW_NANOS = 1_000_000_000;
+
     private final Caller receiver;
     private final Runnable available;
     private final ConcurrentLinkedQueue<SnapshotResponse> waiting = new ConcurrentLinkedQueue<>();
@@ -31,6 +35,12 @@ public final class BackupStream implements AutoCloseable {
     private volatile boolean closed;
     private volatile boolean written;
     private volatile @Nullable RuntimeException failure;
+    private volatile boolean tooSlow;
+
+    /** How long its thread has waited for the client. */
+    private long waitedNanos;
+
+    private Runnable slow = () -> {};
 
     BackupStream(Caller receiver, Runnable available) {
         this.receiver = receiver;
@@ -68,9 +78,14 @@ public final class BackupStream implements AutoCloseable {
         room.release();
     }
 
-    /** Produces the backup on its own thread. Returns whether it was completed. */
-    boolean send(Engine engine, boolean alone) {
-        try (var snapshot = engine.snapshot()) {
+    /**
+     * Produces the backup on its own thread. Returns whether it was completed.
+     *
+     * @param whenSlow runs, maybe more than once, when the thread mostly waits for the client
+     */
+    boolean send(Engine engine, boolean alone, Runnable whenSlow) {
+        slow = whenSlow;
+        try (var snapshot = engine.slowSnapshot(this::giveUp)) {
             BackupMessages.of(snapshot, alone, this::offer).send();
             written = true;
         } catch (IOException e) {
@@ -80,6 +95,24 @@ public final class BackupStream implements AutoCloseable {
         }
         tell();
         return written;
+    }
+
+    private void giveUp() {
+        tooSlow = true;
+        room.release();
+    }
+
+    private void awaitRoom() throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        boolean soon = room.tryAcquire(SLOW_NANOS - waitedNanos, TimeUnit.NANOSECONDS);
+        waitedNanos += System.nanoTime() - startNanos;
+        if (!soon) {
+            slow.run();
+            if (!room.tryAcquire(STALL_SECONDS_MAX, TimeUnit.SECONDS)) {
+                throw new IOException(
+                        "the client has read nothing for " + STALL_SECONDS_MAX + " s");
+            }
+        }
     }
 
     private void tell() {
@@ -95,16 +128,16 @@ public final class BackupStream implements AutoCloseable {
 
     private void offer(SnapshotResponse message) throws IOException {
         try {
-            if (!room.tryAcquire(STALL_SECONDS_MAX, TimeUnit.SECONDS)) {
-                throw new IOException(
-                        "the client has read nothing for " + STALL_SECONDS_MAX + " s");
-            }
+            awaitRoom();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("the node stops", e);
         }
         if (closed) {
             throw new IOException("the client is gone");
+        }
+        if (tooSlow) {
+            throw EtcdError.SNAPSHOT_TOO_SLOW.exception();
         }
         waiting.add(message);
         tell();

@@ -102,6 +102,6 @@ public final class MemberPublisher {
     }
 
     private CompletionStage<?> propose(Command.Builder command) {
-        return proposals.submit(command.build(), timer);
+        return proposals.submitOwn(command, timer);
     }
 }

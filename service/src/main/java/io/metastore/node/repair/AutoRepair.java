@@ -226,7 +226,7 @@ public final class AutoRepair {
                 MemberReplacement.newBuilder().setId(id).setUnixSeconds(checked.nowSeconds());
         checked.members().forEach(member -> replacement.addMemberIds(member.getID()));
         return parts.proposals()
-                .submit(Command.newBuilder().setMemberReplacement(replacement).build(), timer)
+                .submitOwn(Command.newBuilder().setMemberReplacement(replacement), timer)
                 .thenApply(done -> replaced((LastReplacement) done));
     }
 

@@ -23,6 +23,9 @@ final class PendingCommand {
     private final AnswerRoom room;
     private final CompletableFuture<Message> answer = new CompletableFuture<>();
 
+    /** Its puts that keep a value, which may be large. Set before the command is queued. */
+    int keptValues;
+
     /** Null unless the request is traced. */
     private @Nullable CommandPhases phases;
 

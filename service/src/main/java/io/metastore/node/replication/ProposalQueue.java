@@ -10,6 +10,9 @@ final class ProposalQueue {
     /** A client's turn ends when it has filled so much of an entry. */
     static final int TURN_BYTES = 64 << 10;
 
+    /** An entry is applied in memory, and each of these may take as much as a whole request. */
+    private static final int KEPT_VALUES_MAX = 8;
+
     private final ProposalLimits limits;
 
     private final Turns<PendingCommand> waiting = new Turns<>();
@@ -99,7 +102,10 @@ final class ProposalQueue {
         PendingCommand first = waiting.first(client);
         return first != null
                 && taken.size() < limits.commandsPerEntryMax()
-                && first.sizeBytes() <= Math.min(left, LargeWrites.BYTES_MIN - 1);
+                && first.sizeBytes() <= Math.min(left, LargeWrites.BYTES_MIN - 1)
+                && (first.keptValues == 0
+                        || first.keptValues + taken.stream().mapToInt(one -> one.keptValues).sum()
+                                <= KEPT_VALUES_MAX);
     }
 
     /** Moves the commands that arrived before {@code oldestNanos} to {@code expired}. */

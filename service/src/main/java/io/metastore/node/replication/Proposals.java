@@ -6,6 +6,7 @@ import io.metastore.api.EtcdException;
 import io.metastore.apply.Answers;
 import io.metastore.apply.ClientWrites;
 import io.metastore.apply.Outcome;
+import io.metastore.apply.RequestCosts;
 import io.metastore.command.Command;
 import io.metastore.metrics.Meters;
 import io.metastore.mvcc.AnswerRoom;
@@ -41,6 +42,7 @@ public final class Proposals implements Proposer {
     private final Function<Command, byte[]> encoder;
     private final LongSupplier nanoTime;
     private final LongAdder failed = new LongAdder();
+    private final OwnFailures ownFailures;
 
     private final Object lock = new Object();
     private final ProposalQueue queue;
@@ -68,6 +70,7 @@ public final class Proposals implements Proposer {
         this.sender = sender;
         this.encoder = encoder;
         this.nanoTime = nanoTime;
+        this.ownFailures = new OwnFailures(nanoTime);
         this.queue = new ProposalQueue(limits);
         this.inFlight = new EntriesInFlight(proposerId, limits.entriesInFlightMax());
         leadership.onChange(leader -> leaderChanged(leader.memberId()));
@@ -104,6 +107,7 @@ public final class Proposals implements Proposer {
                         executor,
                         nanoTime.getAsLong(),
                         room);
+        pending.keptValues = command.hasAllowance() ? RequestCosts.keptValues(command) : 0;
         if (trace.isOn()) {
             pending.traceWith(new CommandPhases(trace, nanoTime));
         }
@@ -147,6 +151,11 @@ public final class Proposals implements Proposer {
     /** Commands given up without a response. */
     public long failed() {
         return failed.sum();
+    }
+
+    @Override
+    public void failed(Command own, Throwable failure) {
+        ownFailures.log(own, failure);
     }
 
     @Override

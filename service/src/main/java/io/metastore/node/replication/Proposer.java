@@ -1,6 +1,8 @@
 package io.metastore.node.replication;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.Message;
+import io.metastore.command.Author;
 import io.metastore.command.Command;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.tracing.RequestTrace;
@@ -27,10 +29,30 @@ public interface Proposer {
         return submit(command, AnswerRoom.UNBOUNDED, "", executor, trace);
     }
 
-    /** Proposes a command of this member itself. */
+    /** The same for a request that is not traced. */
     default CompletionStage<Message> submit(Command command, Executor executor) {
         return submit(command, executor, RequestTrace.NONE);
     }
+
+    /**
+     * Proposes a command in the name of this member, which may do everything. No client learns of a
+     * failure, so it is logged.
+     */
+    @CanIgnoreReturnValue
+    default CompletionStage<Message> submitOwn(Command.Builder command, Executor executor) {
+        Command own = command.setAuthor(Author.newBuilder().setMember(true)).build();
+        CompletionStage<Message> result = submit(own, executor);
+        result.whenComplete(
+                (response, failure) -> {
+                    if (failure != null) {
+                        failed(own, failure);
+                    }
+                });
+        return result;
+    }
+
+    /** Logs why a command of this member has had no effect. */
+    void failed(Command own, Throwable failure);
 
     boolean isLeaderKnown();
 }

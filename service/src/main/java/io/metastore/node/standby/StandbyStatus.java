@@ -13,6 +13,7 @@ import io.metastore.node.state.Stores;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /** Describes the mode and the lag of the cluster, as this member has applied them. Any thread. */
@@ -27,15 +28,23 @@ public final class StandbyStatus {
 
     private final Stores stores;
     private final LongSupplier clusterId;
-    private final int importBytesMax;
+    private final IntSupplier importBytesMax;
     private final LongSupplier wallMillis;
 
     public StandbyStatus(
-            Stores stores, LongSupplier clusterId, int requestBytesMax, LongSupplier wallMillis) {
+            Stores stores,
+            LongSupplier clusterId,
+            IntSupplier requestBytesMax,
+            LongSupplier wallMillis) {
         this.stores = stores;
         this.clusterId = clusterId;
         this.importBytesMax =
-                Math.max(1, Math.min(IMPORT_BYTES_MAX, requestBytesMax - OVERHEAD_BYTES));
+                () ->
+                        Math.max(
+                                1,
+                                Math.min(
+                                        IMPORT_BYTES_MAX,
+                                        requestBytesMax.getAsInt() - OVERHEAD_BYTES));
         this.wallMillis = wallMillis;
     }
 
@@ -83,7 +92,8 @@ public final class StandbyStatus {
                 .setAuthRevision(users.revision())
                 .setAuthEnabled(users.isEnabled())
                 .setTakesIndexes(stores.level().isAtLeast(Level.TENANTS))
-                .setImportBytesMax(stores.level().isAtLeast(Level.STANDBY) ? importBytesMax : 0)
+                .setImportBytesMax(
+                        stores.level().isAtLeast(Level.STANDBY) ? importBytesMax.getAsInt() : 0)
                 .build();
     }
 

@@ -3,10 +3,12 @@ package io.metastore.node.state;
 import io.metastore.apply.Applier;
 import io.metastore.apply.Entry;
 import io.metastore.apply.EntryResult;
+import io.metastore.apply.Outcome;
+import io.metastore.command.Command;
 import io.metastore.engine.WriteBatch;
 import io.metastore.node.replication.Proposals;
 import io.metastore.watch.WatchHub;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * Applies a committed entry in one write batch, then tells the watchers and the clients that wait
@@ -18,7 +20,8 @@ public final class EntryApplier {
     private final Proposals proposals;
     private final WatchHub watches;
     private final ApplyMeter meter;
-    private Consumer<EntryResult.Tenants> tenants = parts -> {};
+    private final TenantTimes times;
+    private BiConsumer<EntryResult.Tenants, TenantTimes> tenants = (parts, itsTimes) -> {};
 
     public EntryApplier(
             Stores stores,
@@ -31,6 +34,7 @@ public final class EntryApplier {
         this.proposals = proposals;
         this.watches = watches;
         this.meter = meter;
+        times = new TenantTimes(meter::nanoTime);
     }
 
     /**
@@ -38,7 +42,7 @@ public final class EntryApplier {
      *
      * @param listener learns what an entry has done to other tenants, before its clients do
      */
-    public EntryApplier includingTenants(Consumer<EntryResult.Tenants> listener) {
+    public EntryApplier includingTenants(BiConsumer<EntryResult.Tenants, TenantTimes> listener) {
         tenants = listener;
         return this;
     }
@@ -46,21 +50,33 @@ public final class EntryApplier {
     EntryResult apply(long index, long term, byte[] bytes) {
         long startNanos = meter.nanoTime();
         Entry entry = Entry.parse(bytes);
+        boolean hasTenants = stores.tenants().register().isUsed();
         EntryResult result;
         try (WriteBatch batch = stores.engine().begin()) {
             batch.applied(index, term);
+            BiConsumer<Command, Outcome> applied = meter.commands();
+            if (hasTenants) {
+                times.begin();
+                applied = applied.andThen((command, outcome) -> times.applied(command));
+            }
             result =
                     applier.apply(
                             entry,
                             index,
                             batch,
                             proposals.answers(entry.proposerId(), entry.sequence()),
-                            meter.commands());
+                            applied);
             meter.commit(batch);
+        }
+        if (hasTenants) {
+            times.committed();
         }
         meter.applied(entry, result);
         publish(stores, watches, result);
-        tenants.accept(result.tenants());
+        if (hasTenants) {
+            times.skip();
+        }
+        tenants.accept(result.tenants(), times);
         proposals.applied(entry.proposerId(), entry.sequence(), result.outcomes());
         meter.finished(startNanos);
         return result;

@@ -8,6 +8,7 @@ import io.metastore.engine.Keyspace;
 import io.metastore.engine.StateStorage;
 import io.metastore.engine.TenantEngine;
 import io.metastore.lease.LeaseStore;
+import io.metastore.level.Level;
 import io.metastore.level.LevelStore;
 import io.metastore.member.MemberStore;
 import io.metastore.metrics.Meters;
@@ -30,7 +31,9 @@ public record Stores(StateStorage storage, Engine engine, StateStores state) {
 
     /** Opens the stores of another tenant. */
     public Stores ofTenant(int number, Runnable flush) {
-        var rows = new TenantEngine(storage.engine(), number, flush);
+        var rows =
+                new TenantEngine(
+                        storage.engine(), number, flush, () -> level().isAtLeast(Level.LEDGER));
         return new Stores(storage, rows, state.ofTenant(rows));
     }
 
@@ -96,6 +99,10 @@ public record Stores(StateStorage storage, Engine engine, StateStores state) {
                 "metastore_state_native_memory_bytes",
                 "Memory outside the heap for the state: values of the memory engine, or what rocksdb-memory-bytes bounds.",
                 engine()::nativeMemoryBytes);
+        meters.gauge(
+                "metastore_old_states_memory_bytes",
+                "Memory that earlier states may hold because snapshots of them are being sent.",
+                engine()::oldStatesBytes);
         meters.gauge(
                 "etcd_debugging_auth_revision",
                 "The revision of users and roles.",

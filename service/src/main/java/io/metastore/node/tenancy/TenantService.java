@@ -33,6 +33,7 @@ import io.metastore.node.Node;
 import io.metastore.node.Tenant;
 import io.metastore.node.Tenants;
 import io.metastore.node.access.Caller;
+import io.metastore.node.admission.SpaceGuards;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantRules;
@@ -255,10 +256,22 @@ public final class TenantService {
     }
 
     private long quotasBytesMax(boolean overcommit) {
-        return overcommit ? 0 : Math.max(0, node.tenant().guards().quotaBytes());
+        SpaceGuards cluster = node.tenant().guards();
+        if (overcommit || cluster.quotaBytes() <= 0) {
+            return 0;
+        }
+        // From level 8 on, what has moved away is removed when its room is needed.
+        long gone =
+                node.isAtLeast(Level.LEDGER)
+                        ? 0
+                        : TenantRules.gone(node.tenants().present().register()).stream()
+                                .mapToLong(TenantRules::quota)
+                                .sum();
+        return Math.max(1, cluster.quotaBytes() - cluster.defaultBytes() - gone);
     }
 
     private CompletionStage<TenantResponse> propose(TenantChange.Builder change, Caller caller) {
+        List<TenantRecord> gone = TenantRules.gone(node.tenants().present().register());
         return node.proposals()
                 .submit(
                         caller.authored(Command.newBuilder().setTenantChange(change)),
@@ -270,7 +283,9 @@ public final class TenantService {
                             if (!outcome.hasTenant()) {
                                 throw new Rejected(outcome.getRejection(), outcome.getReason());
                             }
-                            TenantResponse.Builder result = TenantResponse.newBuilder();
+                            TenantResponse.Builder result =
+                                    TenantResponse.newBuilder()
+                                            .addAllWarnings(removed(gone, outcome.getTenant()));
                             Tenant tenant =
                                     node.tenants()
                                             .present()
@@ -299,6 +314,20 @@ public final class TenantService {
                         });
     }
 
+    private List<String> removed(List<TenantRecord> gone, TenantRecord changed) {
+        Register register = node.tenants().present().register();
+        return gone.stream()
+                .filter(
+                        other ->
+                                register.numbered(other.getNumber()) == null
+                                        && !other.getName().equals(changed.getName()))
+                .map(
+                        other ->
+                                "to make room, what the tenant %s had left here when it moved away has been removed"
+                                        .formatted(other.getName()))
+                .toList();
+    }
+
     private List<String> warnings(TenantRecord tenant, boolean added) {
         List<String> warnings = new ArrayList<>();
         if (added && !node.tenant().hasAuthentication()) {
@@ -324,7 +353,7 @@ public final class TenantService {
                 .ifPresent(
                         other ->
                                 warnings.add(
-                                        "the tenant %s has the same authority, so the same clients reach both; those with a host name are reached only by it"
+                                        "the tenant %s has the same authority, so the same clients can reach both; those that use no host name stay where they are"
                                                 .formatted(other.getName())));
         return warnings;
     }
@@ -399,6 +428,7 @@ public final class TenantService {
                                         list ->
                                                 TenantResponse.newBuilder()
                                                         .setTenant(list.getTenants(0))
+                                                        .addAllWarnings(list.getWarningsList())
                                                         .addAllWarnings(
                                                                 list.getMissingList().stream()
                                                                         .map(
@@ -451,7 +481,10 @@ public final class TenantService {
     }
 
     private ListTenantsResponse.Builder listing() {
-        return ListTenantsResponse.newBuilder().setQuotaBytes(quotasBytesMax(false));
+        SpaceGuards cluster = node.tenant().guards();
+        return ListTenantsResponse.newBuilder()
+                .setQuotaBytes(Math.max(0, cluster.quotaBytes()))
+                .setDefaultBytes(cluster.defaultBytes());
     }
 
     private CompletionStage<ListTenantsResponse> withLoads(List<Tenant> tenants, Caller caller) {
@@ -467,7 +500,8 @@ public final class TenantService {
                 // A thousand certificates take too long for an event loop.
                 .thenApplyAsync(
                         missing -> {
-                            ListTenantsResponse.Builder response = listing().addAllMissing(missing);
+                            ListTenantsResponse.Builder response =
+                                    listing().addAllMissing(missing).addAllWarnings(trust.chains());
                             tenants.forEach(
                                     tenant ->
                                             response.addTenants(

@@ -49,6 +49,7 @@ public final class UpgradeService {
     private final PeerRequestSender requests;
     private final Proposals proposals;
     private Supplier<String> repairObstacle = () -> "";
+    private Supplier<List<String>> obstaclesOfLedger = List::of;
 
     public UpgradeService(
             Identity identity,
@@ -101,6 +102,24 @@ public final class UpgradeService {
         repairObstacle = obstacle;
     }
 
+    /** Called once, before the first request. */
+    public void tellObstaclesOfLedger(Supplier<List<String>> obstacles) {
+        obstaclesOfLedger = obstacles;
+    }
+
+    /** What keeps the data from going from one level to another. */
+    private List<String> obstaclesOfData(int from, int to) {
+        return from < Level.LEDGER.number() && to >= Level.LEDGER.number()
+                ? obstaclesOfLedger.get()
+                : List.of();
+    }
+
+    private UpgradeStatusResponse status(Survey all) {
+        return all.status().toBuilder()
+                .addAllObstacles(obstaclesOfData(all.level(), all.targetLevel()))
+                .build();
+    }
+
     /** The program of this member, and the level that it has applied. */
     public VersionResponse version() {
         return VersionResponse.newBuilder()
@@ -141,7 +160,7 @@ public final class UpgradeService {
     public CompletionStage<UpgradeStatusResponse> status(
             UpgradeStatusRequest request, Caller caller) {
         return caller.observing(
-                request, () -> survey().thenApplyAsync(Survey::status, caller.executor()));
+                request, () -> survey().thenApplyAsync(this::status, caller.executor()));
     }
 
     /** Fails with {@link UpgradeRejectedException} unless all members can follow. */
@@ -187,7 +206,8 @@ public final class UpgradeService {
     }
 
     private CompletionStage<Void> raise(Survey all, int to, Executor executor) {
-        List<String> obstacles = all.obstacles(to);
+        List<String> obstacles = new ArrayList<>(all.obstacles(to));
+        obstacles.addAll(obstaclesOfData(all.level(), to));
         if (!obstacles.isEmpty()) {
             throw new UpgradeRejectedException(obstacles);
         }

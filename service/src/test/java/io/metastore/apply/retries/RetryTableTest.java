@@ -67,7 +67,11 @@ final class RetryTableTest {
             if (known != null) {
                 return known;
             }
-            new RetryTable(batch, clockMillis, REQUESTS_MAX).add(identity, response(revision));
+            new RetryTable(
+                            batch,
+                            clockMillis,
+                            new RetryTable.Limits(REQUESTS_MAX, RetryTable.BYTES_MAX))
+                    .add(identity, response(revision));
             batch.commit();
             return answer(Outcome.APPLIED, revision);
         }

@@ -57,6 +57,22 @@ class PasswordsTest {
         assertThat(matches(stored, "password")).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "$2a$12$salt, false",
+        "$2a$13$salt, true",
+        "$2$31$salt, true",
+        "$2a$１７$salt, true",
+        "$2a$+9$salt, true"
+    })
+    void a_tenant_has_no_costly_hash_checked(String hash, boolean costly) {
+        assertThat(passwords.isTooCostly(ByteString.copyFromUtf8(hash))).isFalse();
+
+        passwords.shareThread();
+
+        assertThat(passwords.isTooCostly(ByteString.copyFromUtf8(hash))).isEqualTo(costly);
+    }
+
     @Test
     void what_is_no_hash_matches_nothing() {
         assertThat(matches(ByteString.copyFromUtf8("none"), "")).isFalse();

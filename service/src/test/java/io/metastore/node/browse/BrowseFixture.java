@@ -23,7 +23,6 @@ import io.metastore.node.admission.SpaceGuards;
 import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.disk.DiskSpace;
 import io.metastore.node.disk.LeaderDiskStatus;
-import io.metastore.node.index.IndexMemory;
 import io.metastore.node.index.Indexes;
 import io.metastore.node.kv.KvLimits;
 import io.metastore.node.kv.KvReader;
@@ -35,6 +34,7 @@ import io.metastore.node.kv.ResponseBuilder;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.runtime.CorruptionGuard;
+import io.metastore.turns.Budget;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -67,7 +67,7 @@ final class BrowseFixture {
                 new Indexes(
                         member.store,
                         member.stores.state().indexes(),
-                        new IndexMemory(() -> 0),
+                        new Budget(() -> Long.MAX_VALUE),
                         guard,
                         member.environment.environment());
         service =

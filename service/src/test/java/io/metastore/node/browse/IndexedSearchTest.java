@@ -15,13 +15,13 @@ import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.ManualTimer;
 import io.metastore.node.TestEnvironment;
-import io.metastore.node.index.IndexMemory;
 import io.metastore.node.index.Indexes;
 import io.metastore.node.index.Lookup;
 import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.query.Omissions;
 import io.metastore.query.Query;
+import io.metastore.turns.Budget;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -69,10 +69,10 @@ final class IndexedSearchTest {
     private final ManualTimer thread = new ManualTimer();
     private final TestEnvironment environment = new TestEnvironment(thread);
     private long limitBytes = Long.MAX_VALUE;
-    private final IndexMemory memory = new IndexMemory(() -> limitBytes);
+    private final Budget memory = new Budget(() -> limitBytes);
     private long nanos;
 
-    private Indexes start(StateFixture state, IndexMemory own) {
+    private Indexes start(StateFixture state, Budget own) {
         // Each look at the clock takes a third of a step.
         var hurried =
                 new NodeEnvironment(
@@ -402,7 +402,7 @@ final class IndexedSearchTest {
     void a_tenant_has_its_share_and_its_quota_and_a_removed_one_leaves_room_for_others() {
         try (StateFixture state = hundredKeys("f")) {
             limitBytes = 20_000;
-            for (IndexMemory small :
+            for (Budget small :
                     List.of(memory.part(4, () -> 1L << 30), memory.part(1, () -> 5000))) {
                 Indexes indexes = start(state, small);
                 settle(indexes);

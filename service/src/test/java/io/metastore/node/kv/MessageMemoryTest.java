@@ -163,6 +163,41 @@ final class MessageMemoryTest {
     }
 
     @Test
+    void a_part_waits_for_its_share_and_keeps_nobody_else_waiting() {
+        MessageMemory part = memory.part(4);
+        MessageMemory.Reservation unread = part.open();
+        unread.resize(200);
+        CompletableFuture<MessageMemory.Reservation> large = part.await(600).toCompletableFuture();
+
+        assertThat(large).isNotDone();
+        assertThat(part.open().tryGrow(100, 1000)).isFalse();
+        assertThat(await(300)).isDone();
+
+        unread.close();
+        assertThat(memory.usedBytes())
+                .as("one response may be larger than the share")
+                .isEqualTo(900);
+        large.join().close();
+        assertThat(List.of(part.usedBytes(), memory.usedBytes())).containsExactly(0L, 300L);
+    }
+
+    @Test
+    void a_part_gives_up_only_its_own_clients() {
+        new Client("other", 300);
+        MessageMemory part = memory.part(4);
+
+        part.open().resize(250);
+        var own = new Client("own", 100);
+        part.add(own);
+        var unused = part.await(100);
+
+        timer.passMillis(STALL_MILLIS_MAX + 1);
+        memory.tick();
+
+        assertThat(dropped).containsExactly("own");
+    }
+
+    @Test
     void nobody_has_to_go_while_there_is_room() {
         new Client("slow", 700);
         timer.passMillis(60_000);

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.api.TenantLimit;
+import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.command.TenantRecord;
 import io.metastore.node.SoloMember;
+import io.metastore.node.access.Caller;
+import io.metastore.tls.AuthorityIndex;
 import io.metastore.tls.Identity;
 import io.metastore.tls.KeyFiles;
 import io.metastore.tls.PemFile;
@@ -17,6 +20,8 @@ import io.metastore.tls.member.Draft;
 import io.metastore.tls.member.TlsSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,6 +46,7 @@ class TenantInputTest {
     private static Identity ofPeers;
     private static Certificates clients;
     private static Certificates peers;
+    private static TenantTrust trust;
     private static TenantInput input;
 
     @BeforeAll
@@ -52,13 +58,8 @@ class TenantInputTest {
         ofPeers = Draft.authority("peers").bySelf();
         clients = trusting("clients", ofClients);
         peers = trusting("peers", ofPeers);
-        input =
-                new TenantInput(
-                        new TenantTrust(
-                                member.node(),
-                                Optional.of(clients),
-                                Optional.of(peers),
-                                List.of()));
+        trust = new TenantTrust(member.node(), Optional.of(clients), Optional.of(peers), List.of());
+        input = new TenantInput(trust);
     }
 
     private static Certificates trusting(String use, Identity authority) throws Exception {
@@ -182,6 +183,68 @@ class TenantInputTest {
                         values(settings -> settings.getAuthoritiesBuilder().addValues(both))
                                 .getAuthoritiesCount())
                 .isEqualTo(2);
+    }
+
+    @Test
+    void of_a_chain_only_the_lowest_counts_and_it_is_in_no_chain_with_another_tenant()
+            throws Exception {
+        Identity top = Draft.authority("top").bySelf();
+        Identity middle = Draft.authority("middle").by(top);
+        Identity red = Draft.authority("red").by(middle);
+        Identity green = Draft.authority("green").by(middle);
+        assertThat(
+                        values(
+                                        settings ->
+                                                settings.getAuthoritiesBuilder()
+                                                        .addValues(
+                                                                pem(top) + pem(red) + pem(middle)))
+                                .getAuthoritiesList())
+                .containsExactly(TenantTrust.authority(red.certificate()));
+
+        add("green", false, pem(green) + pem(middle) + pem(top));
+
+        assertThat(
+                        values(
+                                        settings ->
+                                                settings.getAuthoritiesBuilder()
+                                                        .addValues(pem(red) + pem(middle)))
+                                .getAuthoritiesCount())
+                .isOne();
+        assertRefused(
+                pem(middle), "\"CN=middle\" is in a chain with an authority of the tenant green");
+        Identity below = Draft.authority("below").by(green);
+        assertRefused(pem(below), "of the tenant green");
+        assertRefused(pem(Draft.authority("lowest").by(below)) + pem(below), "of the tenant green");
+    }
+
+    @Test
+    void a_chain_that_is_stored_is_named_and_only_its_nearest_authority_vouches() throws Exception {
+        Identity parent = Draft.authority("parent").bySelf();
+        Identity child = Draft.authority("child").by(parent);
+        Identity sibling = Draft.authority("sibling").by(parent);
+        add("child", false, pem(child));
+        add("parent", true, pem(parent));
+
+        assertThat(trust.chains())
+                .singleElement()
+                .asString()
+                .contains("of the tenant parent is above one of the tenant child");
+        AuthorityIndex all = trust.clients().authorities();
+        List<X509Certificate> padded =
+                new ArrayList<>(new Draft("app", List.of()).by(child).chain());
+        padded.add(1, sibling.certificate());
+        assertThat(all.nearestTo(padded)).containsExactly(child.certificate());
+        assertThat(all.nearestTo(new Draft("app", List.of()).by(sibling).chain()))
+                .containsExactly(parent.certificate());
+    }
+
+    private static void add(String name, boolean copied, String pem) {
+        var request = AddTenantRequest.newBuilder().setName(name);
+        request.getSettingsBuilder().setCopied(copied).getAuthoritiesBuilder().addValues(pem);
+        new TenantService(member.node(), trust)
+                .add(request.build(), Caller.ofMember(Runnable::run))
+                .toCompletableFuture()
+                .join();
     }
 
     @Test

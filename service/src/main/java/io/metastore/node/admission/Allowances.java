@@ -1,0 +1,153 @@
+package io.metastore.node.admission;
+
+import com.google.protobuf.Message;
+import io.metastore.api.EtcdError;
+import io.metastore.apply.RequestCosts;
+import io.metastore.apply.Spending;
+import io.metastore.auth.AuthState;
+import io.metastore.command.Allowance;
+import io.metastore.command.Command;
+import io.metastore.command.TenantRecord;
+import io.metastore.level.Level;
+import io.metastore.mvcc.AnswerRoom;
+import io.metastore.node.replication.Proposer;
+import io.metastore.node.state.Stores;
+import io.metastore.tenant.TenantRules;
+import io.metastore.tracing.RequestTrace;
+import io.metastore.turns.Budget;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives each write what it may add and read when it is applied; see {@link Spending}. In "default",
+ * only writes that keep values need that, because the size of the others is known, and bounded
+ * while they are under way. Also refuses what would fill the memory with users, or the cluster with
+ * a restore. Any thread.
+ */
+public final class Allowances implements Proposer {
+    /** A restore leaves one part in so many of the cluster's quota to the other tenants. */
+    private static final int RESERVE_FRACTION = 16;
+
+    /** What a row of an import takes at most, as a multiple of its bytes, unless it is tiny. */
+    private static final int IMPORT_FACTOR = 6;
+
+    /**
+     * The users and roles of "default" may take one part in so many of the heap, and those of a
+     * tenant a quarter of that.
+     */
+    private static final int USERS_FRACTION = 16;
+
+    /**
+     * What the member knows.
+     *
+     * @param writeBytesMax what one write may keep, and at least compare
+     */
+    public record Member(
+            long id, long writeBytesMax, long heapBytes, Supplier<SpaceGuards> cluster) {}
+
+    private final Proposer log;
+    private final Stores stores;
+    private final Member member;
+
+    public Allowances(Proposer log, Stores stores, Member member) {
+        this.log = log;
+        this.stores = stores;
+        this.member = member;
+    }
+
+    @Override
+    public CompletionStage<Message> submit(
+            Command command,
+            AnswerRoom room,
+            String client,
+            Executor executor,
+            RequestTrace trace) {
+        EtcdError refusal = refusal(command);
+        return refusal == null
+                ? log.submit(allowed(command), room, client, executor, trace)
+                : CompletableFuture.failedFuture(refusal.exception());
+    }
+
+    private @Nullable EtcdError refusal(Command command) {
+        return switch (command.getRequestCase()) {
+            case AUTH_USER_ADD,
+                    AUTH_ROLE_ADD,
+                    AUTH_USER_GRANT_ROLE,
+                    AUTH_ROLE_GRANT_PERMISSION,
+                    AUTH_USER_CHANGE_PASSWORD ->
+                    fitsAmongUsers(command) ? null : EtcdError.USERS_TOO_LARGE;
+            case IMPORT_PART -> fitsAsCopy(command) ? null : EtcdError.NO_SPACE;
+            default -> null;
+        };
+    }
+
+    /** A usual password can always be changed. */
+    private boolean fitsAmongUsers(Command command) {
+        long max =
+                member.heapBytes()
+                        / USERS_FRACTION
+                        / (stores.state().isDefault() ? 1 : Budget.SHARES);
+        return (command.hasAuthUserChangePassword()
+                        && command.getAuthUserChangePassword().getHashedPassword().length()
+                                < AuthState.ENTRY_BYTES)
+                || stores.auth().state().memoryBytes() + command.getSerializedSize() <= max;
+    }
+
+    /** No quota has the room for the copy of a restore. */
+    private boolean fitsAsCopy(Command command) {
+        TenantRecord tenant = record();
+        SpaceGuards cluster = member.cluster().get();
+        return tenant == null
+                || !TenantRules.isCopy(tenant)
+                || cluster.roomBytes()
+                        > cluster.quotaBytes() / RESERVE_FRACTION
+                                + (long) IMPORT_FACTOR * command.getSerializedSize();
+    }
+
+    private @Nullable TenantRecord record() {
+        return stores.tenants().register().numbered(stores.state().tenant());
+    }
+
+    /**
+     * Each sum is read before its size, so a write in between counts twice rather than not at all.
+     */
+    private Command allowed(Command command) {
+        boolean keeps = RequestCosts.keptValues(command) > 0;
+        TenantRecord tenant =
+                stores.state().isDefault() || !RequestCosts.mayAdd(command) ? null : record();
+        if ((!keeps && tenant == null) || !stores.level().isAtLeast(Level.LEDGER)) {
+            return command;
+        }
+        var allowance = Allowance.newBuilder();
+        if (keeps) {
+            allowance
+                    .setKeptBytesMax(member.writeBytesMax())
+                    .setAllKeptBytesMax(
+                            Spending.keptBytes(stores.storage().engine())
+                                    + member.cluster().get().roomBytes());
+        }
+        if (tenant != null) {
+            long written = Spending.writtenBytes(stores.engine());
+            long size = stores.engine().sizeBytes();
+            allowance
+                    .setMemberId(member.id())
+                    .setWrittenBytesMax(
+                            Math.max(1, written + tenant.getLimits().getQuotaBytes() - size))
+                    .setComparedBytesMax(Math.max(member.writeBytesMax(), 2 * size));
+        }
+        return command.toBuilder().setAllowance(allowance).build();
+    }
+
+    @Override
+    public void failed(Command own, Throwable failure) {
+        log.failed(own, failure);
+    }
+
+    @Override
+    public boolean isLeaderKnown() {
+        return log.isLeaderKnown();
+    }
+}

@@ -1,0 +1,336 @@
+package io.metastore.node;
+
+import static com.google.protobuf.ByteString.copyFromUtf8;
+import static io.metastore.node.VirtualMember.client;
+import static io.metastore.node.VirtualMember.put;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.metastore.Eventually;
+import io.metastore.api.EtcdError;
+import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
+import io.metastore.api.etcdserverpb.Compare;
+import io.metastore.api.etcdserverpb.DeleteRangeRequest;
+import io.metastore.api.etcdserverpb.PutRequest;
+import io.metastore.api.etcdserverpb.RequestOp;
+import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.apply.retries.RetryTable;
+import io.metastore.command.Command;
+import io.metastore.command.RequestIdentity;
+import io.metastore.engine.Engine;
+import io.metastore.engine.Keyspace;
+import io.metastore.engine.TenantSizes;
+import io.metastore.engine.TenantUsage;
+import io.metastore.engine.WriteBatch;
+import io.metastore.engine.memory.MemoryEngine;
+import io.metastore.engine.rocksdb.RocksDbEngine;
+import io.metastore.mvcc.row.KeyMetadata;
+import io.metastore.node.access.Caller;
+import io.metastore.node.admission.Allowances;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Random;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** If the quotas fit, a tenant reaches its own before the cluster does. */
+@Tag("slow")
+class LedgerTest {
+    private static final Caller UNLIMITED = Caller.ofMember(Runnable::run);
+    private static final int MEBIBYTE = 1 << 20;
+    private static final DeleteRangeRequest ALL =
+            DeleteRangeRequest.newBuilder()
+                    .setKey(copyFromUtf8("\0"))
+                    .setRangeEnd(copyFromUtf8("\0"))
+                    .build();
+
+    @TempDir Path directory;
+    private Engine engine;
+    private VirtualMember member;
+
+    private void start(boolean onDisk, long quotaBytes) {
+        engine =
+                onDisk
+                        ? RocksDbEngine.open(directory, 64 << 20, KeyMetadata::ofRow)
+                        : new MemoryEngine();
+        member = new VirtualMember(engine);
+        member.node.tenant().guards().setQuotaBytes(quotaBytes);
+    }
+
+    @AfterEach
+    void close() {
+        engine.close();
+    }
+
+    private Tenant add(String name, long quotaBytes) {
+        return member.add(name, limits -> limits.setQuotaBytes(quotaBytes));
+    }
+
+    /** Many writes are under way at once. */
+    private void fill(Tenant tenant, String keyPart, int valueBytes) {
+        for (int round = 0; tenant.guards().alarms().raised().isEmpty(); round++) {
+            for (int key = 0; key < 100; key++) {
+                put(tenant, round + "/" + key + keyPart, valueBytes, UNLIMITED);
+            }
+            member.passMillis(1);
+            assertThat(member.node.tenant().guards().alarms().raised()).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false,k,100,60",
+        "true,k,100,600",
+        "false,k,20000,0",
+        "true,k,20000,0",
+        "false,zero,5000,0",
+        "true,k,1,50000"
+    })
+    void a_tenant_is_full_first_and_deleting_needs_no_room(
+            boolean onDisk, String letter, int keyBytes, int valueBytes) {
+        start(onDisk, 4 * MEBIBYTE);
+        Tenant full = add("full", 3 * MEBIBYTE);
+        Tenant other = add("other", MEBIBYTE);
+
+        fill(full, (letter.equals("zero") ? "\0" : letter).repeat(keyBytes), valueBytes);
+
+        long size = full.guards().stateBytes();
+        assertThat(size).isBetween(3L * MEBIBYTE - 200_000, 3L * MEBIBYTE + 1000);
+        member.await(full.kv().deleteRange(ALL, UNLIMITED));
+        assertThat(full.guards().stateBytes()).isLessThan(size + 1000);
+        if (!onDisk) {
+            assertThat(engine.sizeBytes() - engine.defaultBytes()).isLessThan(size + 2000);
+        }
+        member.passMillis(200);
+        member.await(put(other, "k", MEBIBYTE - 10_000));
+        assertThat(member.node.tenant().guards().alarms().raised()).isEmpty();
+    }
+
+    @Test
+    void the_rows_of_a_removed_tenant_take_no_room_and_leave_the_disk() {
+        start(true, 8 * MEBIBYTE);
+        Tenant small = add("small", MEBIBYTE);
+        Tenant removed = add("removed", 7 * MEBIBYTE);
+        IntStream.range(0, 500).forEach(key -> put(small, "k" + key, 1, UNLIMITED));
+        var random = new Random(1);
+        for (int key = 0; key < 60; key++) {
+            byte[] value = new byte[100_000];
+            random.nextBytes(value);
+            member.await(
+                    removed.kv()
+                            .put(
+                                    PutRequest.newBuilder()
+                                            .setKey(copyFromUtf8("k" + key))
+                                            .setValue(ByteString.copyFrom(value))
+                                            .build(),
+                                    UNLIMITED));
+        }
+        engine.defragment();
+
+        member.remove(removed);
+        Tenant next = add("next", 7 * MEBIBYTE);
+        member.passMillis(200);
+
+        Eventually.until("its rows are merged away", () -> engine.sizeBytes() < MEBIBYTE);
+        fill(next, "", 50_000);
+        member.await(put(small, "k", 1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void values_that_puts_keep_count_when_they_are_applied(boolean inDefault) {
+        start(false, 8 * MEBIBYTE);
+        Tenant tenant = inDefault ? member.node.tenant() : add("a", 6 * MEBIBYTE);
+        var keeping = TxnRequest.newBuilder();
+        for (int key = 0; key < 10; key++) {
+            member.await(put(tenant, "k" + key, 100_000));
+            keeping.addSuccessBuilder()
+                    .getRequestPutBuilder()
+                    .setKey(copyFromUtf8("k" + key))
+                    .setIgnoreValue(true);
+        }
+
+        var sent =
+                Stream.generate(
+                                () ->
+                                        tenant.kv()
+                                                .txn(keeping.build(), UNLIMITED)
+                                                .toCompletableFuture())
+                        .limit(16)
+                        .toList();
+        member.passMillis(1);
+
+        assertThat(sent)
+                .filteredOn(txn -> !txn.isCompletedExceptionally())
+                .hasSize(inDefault ? 7 : 5);
+        assertThatThrownBy(() -> member.await(sent.get(15)))
+                .hasMessage(EtcdError.NO_SPACE.message());
+        assertThat(tenant.guards().alarms().raised()).hasSize(inDefault ? 0 : 1);
+    }
+
+    @Test
+    void one_write_keeps_and_compares_only_so_much() {
+        start(false, -1);
+        Tenant tenant = add("a", 1 << 30);
+        member.await(put(tenant, "k", 1_000_000));
+        var compare =
+                Compare.newBuilder()
+                        .setKey(copyFromUtf8("k"))
+                        .setTarget(Compare.CompareTarget.VALUE)
+                        .setResult(Compare.CompareResult.NOT_EQUAL)
+                        .build();
+        var inner =
+                RequestOp.newBuilder()
+                        .setRequestTxn(
+                                TxnRequest.newBuilder()
+                                        .addAllCompare(Collections.nCopies(64, compare)))
+                        .build();
+        var txn = TxnRequest.newBuilder().addAllSuccess(Collections.nCopies(60, inner));
+        txn.addSuccessBuilder().getRequestPutBuilder().setKey(copyFromUtf8("other"));
+
+        assertThatThrownBy(() -> member.await(tenant.kv().txn(txn.build(), client(tenant))))
+                .hasMessage(EtcdError.WRITE_TOO_LARGE.message());
+        assertThat(tenant.revision()).isEqualTo(2);
+    }
+
+    @Test
+    void ranges_at_an_earlier_revision_cover_the_keys_that_have_been_deleted() {
+        start(false, -1);
+        Tenant tenant = member.add("a", limits -> limits.setKeysPerWrite(500));
+        IntStream.range(0, 300).forEach(key -> put(tenant, "k" + key, 1, UNLIMITED));
+        member.await(tenant.kv().deleteRange(ALL, UNLIMITED));
+        var txn = TxnRequest.newBuilder();
+        txn.addSuccessBuilder().getRequestPutBuilder().setKey(copyFromUtf8("other"));
+        txn.addSuccessBuilder()
+                .getRequestRangeBuilder()
+                .setKey(copyFromUtf8("k"))
+                .setRangeEnd(copyFromUtf8("l"))
+                .setCountOnly(true)
+                .setRevision(301);
+        assertThat(
+                        member.await(tenant.kv().txn(txn.build(), client(tenant)))
+                                .getResponses(1)
+                                .getResponseRange()
+                                .getCount())
+                .isEqualTo(300);
+
+        assertThatThrownBy(
+                        () ->
+                                member.await(
+                                        tenant.kv()
+                                                .txn(
+                                                        txn.addSuccess(txn.getSuccess(1)).build(),
+                                                        client(tenant))))
+                .hasMessage(EtcdError.TENANT_KEYS_PER_WRITE.message());
+    }
+
+    @Test
+    void remembered_requests_take_a_sixteenth_of_the_quota_and_say_that_they_are_forgotten_early() {
+        start(false, -1);
+        Tenant tenant = add("a", MEBIBYTE);
+        var txn = TxnRequest.newBuilder();
+        txn.addSuccessBuilder().getRequestDeleteRangeBuilder().setKey(copyFromUtf8("missing"));
+
+        for (int request = 0; request < 1000; request++) {
+            var identity = RequestIdentity.newBuilder().setId(copyFromUtf8("request " + request));
+            member.node
+                    .proposals()
+                    .submit(
+                            Command.newBuilder()
+                                    .setTenant(tenant.number())
+                                    .setTxn(txn)
+                                    .setIdentity(identity)
+                                    .build(),
+                            Runnable::run);
+        }
+        member.passMillis(1);
+
+        assertThat(tenant.guards().stateBytes()).isBetween(MEBIBYTE / 64L, MEBIBYTE / 16L);
+        assertThat(RetryTable.shortenedSeconds(tenant.stores.engine(), tenant.stores.clockMillis()))
+                .isPositive();
+    }
+
+    @Test
+    void what_default_has_cannot_be_promised() {
+        start(false, 8 * MEBIBYTE);
+        IntStream.range(0, 4)
+                .forEach(key -> member.await(put(member.node.tenant(), "k" + key, MEBIBYTE)));
+
+        assertThatThrownBy(() -> add("a", 6 * MEBIBYTE))
+                .hasMessageContaining("but the cluster has only 5.2 MB for tenants");
+    }
+
+    @Test
+    void a_tenant_of_level_7_is_counted_again_and_is_named_if_that_fills_it() {
+        start(false, -1);
+        Tenant tenant = add("a", 2 * MEBIBYTE);
+        IntStream.range(0, 20)
+                .forEach(key -> member.await(put(tenant, key + "k".repeat(20_000), 0, UNLIMITED)));
+        TenantUsage counted = TenantUsage.read(engine, 1);
+        try (WriteBatch batch = engine.begin()) {
+            byte[] key = ByteBuffer.allocate(9).putInt(1).put("usage".getBytes(UTF_8)).array();
+            batch.put(
+                    Keyspace.TENANT_META,
+                    key,
+                    Arrays.copyOf(batch.get(Keyspace.TENANT_META, key), 16));
+            batch.commit();
+        }
+        member.set(tenant, limits -> limits.setQuotaBytes(MEBIBYTE));
+        assertThat(member.node.tenants().obstaclesOfLedger())
+                .singleElement()
+                .asString()
+                .contains("still being counted");
+
+        member = new VirtualMember(engine);
+
+        assertThat(TenantUsage.read(engine, 1))
+                .isEqualTo(TenantSizes.recount(engine, 1))
+                .extracting(TenantUsage::bytes)
+                .isEqualTo(counted.bytes());
+        assertThat(member.node.tenants().obstaclesOfLedger())
+                .singleElement()
+                .asString()
+                .contains(
+                        "the tenant a would be full",
+                        "instead of 404 kB",
+                        "metastore tenant set a --quota");
+    }
+
+    @Test
+    void users_and_roles_have_a_share_of_the_heap() {
+        start(false, -1);
+        Tenant tenant = add("a", 1L << 40);
+        var limited =
+                new Allowances(
+                        member.node.proposals(),
+                        tenant.stores,
+                        new Allowances.Member(1, 1, 64 * MEBIBYTE, tenant::guards));
+        IntFunction<CompletionStage<?>> add =
+                role ->
+                        limited.submit(
+                                Command.newBuilder()
+                                        .setTenant(1)
+                                        .setAuthRoleAdd(
+                                                AuthRoleAddRequest.newBuilder()
+                                                        .setName(role + "r".repeat(100_000)))
+                                        .build(),
+                                Runnable::run);
+        IntStream.range(0, 3).forEach(role -> member.await(add.apply(role)));
+
+        assertThatThrownBy(() -> member.await(add.apply(3)))
+                .hasMessage(EtcdError.USERS_TOO_LARGE.message());
+    }
+}
