@@ -185,6 +185,22 @@ tests:
               runbook_url: tenants.md#a-tenant-is-full
   - interval: 1m
     input_series:
+      - {series: 'metastore_client_connections_limit{job="prod", instance="m1"}', values: 1000+0x30}
+      - {series: 'metastore_client_connections{job="prod", instance="m1"}', values: 400+0x30}
+      - {series: 'metastore_tenant_connections{job="prod", instance="m1", tenant="acme"}', values: 210+0x30}
+      - {series: 'metastore_tenant_connections_limit{job="prod", instance="m1", tenant="acme"}', values: 10000+0x30}
+      - {series: 'metastore_tenant_connections{job="prod", instance="m1", tenant="shop"}', values: 190+0x30}
+      - {series: 'metastore_tenant_connections_limit{job="prod", instance="m1", tenant="shop"}', values: 10000+0x30}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: MetaStoreConnectionsAlmostFull
+        exp_alerts:
+          - exp_labels: {job: prod, tenant: acme, severity: warning}
+            exp_annotations:
+              summary: More than 80 % of the connections that a tenant or a member may have are open. The member's log names the limit.
+              runbook_url: tenants.md#connections
+  - interval: 1m
+    input_series:
       - {series: 'metastore_tenant_alarms{job="prod", instance="m1", tenant="acme"}', values: 0+0x10 1+0x10}
       - {series: 'metastore_tenant_alarms{job="prod", instance="m1", tenant="shop"}', values: 0+0x20}
     alert_rule_test:

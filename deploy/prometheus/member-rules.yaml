@@ -120,6 +120,17 @@ groups:
         annotations:
           summary: The tenant {{ $labels.tenant }} takes more than 80 % of its quota. Its writes stop at 100 %.
           runbook_url: "{{ $externalLabels.metastore_docs }}tenants.md#a-tenant-is-full"
+      - alert: MetaStoreConnectionsAlmostFull
+        expr: >-
+          max by (namespace, job, tenant) (metastore_tenant_connections / metastore_tenant_connections_limit) > 0.8
+          or max by (namespace, job, tenant) (4 * metastore_tenant_connections / ignoring (tenant) group_left metastore_client_connections_limit) > 0.8
+          or max by (namespace, job) (metastore_client_connections / metastore_client_connections_limit) > 0.8
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: More than 80 % of the connections that a tenant or a member may have are open. The member's log names the limit.
+          runbook_url: "{{ $externalLabels.metastore_docs }}tenants.md#connections"
       - alert: MetaStoreTenantAlarm
         expr: max by (namespace, job, tenant) (metastore_tenant_alarms) > 0
         labels:

@@ -1,13 +1,16 @@
 package io.metastore.apply;
 
+import com.google.common.collect.Iterables;
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.command.CommandOrBuilder;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadView;
 import io.metastore.mvcc.row.KeyRange;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -53,6 +56,29 @@ public final class AnswerSizes {
             return 0;
         }
         return deletion.getRangeEnd().isEmpty() ? 1 : ANY_NUMBER;
+    }
+
+    /** The ranges of several keys that a command may delete, in all its branches. */
+    public static List<KeyRange> deletedRanges(CommandOrBuilder command) {
+        List<KeyRange> ranges = new ArrayList<>(0);
+        add(command.getDeleteRange(), ranges);
+        add(command.getTxn(), ranges);
+        return ranges;
+    }
+
+    private static void add(TxnRequest txn, List<KeyRange> ranges) {
+        for (RequestOp op : Iterables.concat(txn.getSuccessList(), txn.getFailureList())) {
+            add(op.getRequestDeleteRange(), ranges);
+            if (op.hasRequestTxn()) {
+                add(op.getRequestTxn(), ranges);
+            }
+        }
+    }
+
+    private static void add(DeleteRangeRequest deletion, List<KeyRange> ranges) {
+        if (!deletion.getRangeEnd().isEmpty()) {
+            ranges.add(KeyRange.of(deletion.getKey(), deletion.getRangeEnd()));
+        }
     }
 
     /** Reserves the memory that the response to a txn needs on the present state. */

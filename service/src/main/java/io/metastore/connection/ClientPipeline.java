@@ -8,11 +8,15 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.handler.codec.haproxy.HAProxyMessageDecoder;
 import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.AttributeKey;
 import io.vertx.core.Handler;
@@ -187,20 +191,52 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
 
     /** A client of HTTP/2 can send floods without any request. */
     private void installForHttp2() {
-        Http2ConnectionHandler http2 = channel.pipeline().get(Http2ConnectionHandler.class);
-        if (!installed && http2 != null && (guard != null || http2.decoder().prefaceReceived())) {
+        Http2ConnectionHandler http2 =
+                installed ? null : channel.pipeline().get(Http2ConnectionHandler.class);
+        if (http2 != null && (guard != null || http2.decoder().prefaceReceived())) {
             install(channel.pipeline().context(http2));
         }
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        if (!hasRead && context.pipeline().get(SslHandler.class) != null) {
-            context.pipeline().addAfter(context.name(), null, new ServerName(clients.turnedAway));
+        if (!hasRead) {
+            hasRead = true;
+            ChannelHandlerContext tls = context.pipeline().context(SslHandler.class);
+            context.pipeline()
+                    .addAfter((tls == null ? context : tls).name(), null, new FirstWrite());
+            if (tls != null) {
+                context.pipeline()
+                        .addAfter(context.name(), null, new ServerName(clients.turnedAway));
+            }
         }
-        hasRead = true;
         context.fireChannelRead(message);
         installForHttp2();
+    }
+
+    /**
+     * HTTP/2 begins with a write. Its first request may come in the same read, and must meet the
+     * handlers too.
+     */
+    private final class FirstWrite extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+            Http2ConnectionHandler http2 = context.pipeline().get(Http2ConnectionHandler.class);
+            if (http2 != null) {
+                http2.connection()
+                        .addListener(
+                                new Http2ConnectionAdapter() {
+                                    @Override
+                                    public void onStreamAdded(Http2Stream stream) {
+                                        installForHttp2();
+                                    }
+                                });
+            }
+            var unused = context.write(message, promise);
+            if (!context.isRemoved()) {
+                context.pipeline().remove(this);
+            }
+        }
     }
 
     /**

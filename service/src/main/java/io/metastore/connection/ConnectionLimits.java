@@ -23,7 +23,10 @@ public record ConnectionLimits(
     public static final int UNREAD_CALLS_MAX = 100;
 
     private static final int CONNECTIONS_MIN = 10_000;
-    private static final int HEAP_BYTES_PER_CONNECTION = 128 << 10;
+
+    /** Heap for each connection that may be open. One with TLS takes less than a quarter of it. */
+    private static final int HEAP_BYTES_PER_CONNECTION = 96 << 10;
+
     private static final int OPEN_CALLS_MIN = 10_000;
 
     /** Heap for each call that may be open. A call takes less than a tenth of it while it waits. */
@@ -44,7 +47,8 @@ public record ConnectionLimits(
     public static int connectionsMax(long heapBytes) {
         return (int)
                 Math.min(
-                        Integer.MAX_VALUE, CONNECTIONS_MIN + heapBytes / HEAP_BYTES_PER_CONNECTION);
+                        Integer.MAX_VALUE,
+                        Math.max(CONNECTIONS_MIN, heapBytes / HEAP_BYTES_PER_CONNECTION));
     }
 
     /** The default for {@link #openCallsMax} with a heap of that size. */

@@ -30,6 +30,9 @@ public final class ReadTxn implements ReadView, AutoCloseable {
     /** What a range at a past revision is expected to read. */
     private static final long PAST_BYTES = 64 << 10;
 
+    /** What each of the three rows of a deletion takes in a batch, besides the key. */
+    private static final int DELETION_BYTES = 90;
+
     private final Snapshot snapshot;
     private final Revisions revisions;
 
@@ -118,6 +121,19 @@ public final class ReadTxn implements ReadView, AutoCloseable {
 
     private boolean isAtMost(Keyspace keyspace, byte[] from, byte @Nullable [] to, long rows) {
         return snapshot.countUpTo(keyspace, from, to, rows + 1) <= rows;
+    }
+
+    /**
+     * Takes the room that the changes of a deletion need until their commit, without reading
+     * values.
+     */
+    public void measureDeletion(KeyRange range, AnswerRoom room) {
+        try (Cursor rows =
+                snapshot.scan(Keyspace.LATEST, range.from(), range.to(), Direction.FORWARD)) {
+            while (rows.next()) {
+                room.take(rows.key().length + DELETION_BYTES);
+            }
+        }
     }
 
     @Override

@@ -45,7 +45,7 @@ final class ServingRows {
             enable-store-api|bool|false|EFFECTIVE|Serves the keys of /store at the root of the client port, too, if no other path matches.
             client-cert-allowed-cn|list||EFFECTIVE|Allowed common names in client certificates, separated by commas.
             audit-log|text||EFFECTIVE|Writes a line for each change and each refused request, with its user and address, to this file or to stdout. The file is rotated as in log-rotation-config-json.
-            max-connections|int 0 2147483647|0|RELOADABLE|Maximum number of client connections to each URL that the member listens on. 0 means 10000, plus one for every 128 KiB of heap.
+            max-connections|int 0 2147483647|0|RELOADABLE|Maximum number of client connections to each URL that the member listens on. 0 means one for every 96 KiB of heap, and at least 10000.
             max-connections-per-address|int 0 2147483647|0|RELOADABLE|Maximum number of those connections from one IP address. 0 means half of the default of max-connections.
             proxy-protocol-from|list||EFFECTIVE|IP addresses or networks, such as 10.0.0.0/24, of balancers that may name the real client with the PROXY protocol. Limits and logs then use its address.
             max-open-calls|int 0 2147483647|0|RELOADABLE|Maximum number of gRPC calls in progress, including streams, for all clients together. 0 means 10000, plus one for every 64 KiB of heap.

@@ -37,6 +37,7 @@ import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -204,6 +205,29 @@ class LedgerTest {
         assertThatThrownBy(() -> member.await(tenant.kv().txn(txn.build(), client(tenant))))
                 .hasMessage(EtcdError.WRITE_TOO_LARGE.message());
         assertThat(tenant.revision()).isEqualTo(2);
+    }
+
+    @Test
+    void a_deletion_that_would_not_fit_into_the_heap_stays_out_of_the_log() {
+        start(true, -1);
+        Tenant tenant = member.node.tenant();
+        long keys = member.node.messages().bytesMax() / 3 / MEBIBYTE + 1;
+        LongStream.range(0, keys)
+                .forEach(key -> member.await(put(tenant, key + "k".repeat(MEBIBYTE), 0)));
+
+        assertThatThrownBy(() -> member.await(tenant.kv().deleteRange(ALL, UNLIMITED)))
+                .hasMessage(EtcdError.WRITE_TOO_LARGE.message());
+        assertThat(
+                        member.await(
+                                        tenant.kv()
+                                                .deleteRange(
+                                                        ALL.toBuilder()
+                                                                .setKey(copyFromUtf8("9"))
+                                                                .build(),
+                                                        UNLIMITED))
+                                .getDeleted())
+                .isOne();
+        assertThat(member.node.messages().usedBytes()).isZero();
     }
 
     @Test

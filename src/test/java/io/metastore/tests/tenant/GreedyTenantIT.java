@@ -116,7 +116,6 @@ final class GreedyTenantIT {
 
     private static void beside(
             Greed greed, MethodDescriptor<?, ?> method, Member member, Client neighbour) {
-        long t0 = System.nanoTime();
         CompletableFuture<Void> using = CompletableFuture.runAsync(() -> greed.use(method));
         while (!using.isDone()) {
             work(neighbour);
@@ -133,8 +132,6 @@ final class GreedyTenantIT {
                                 .getAlarmsList())
                 .isEmpty();
         greed.relent();
-        System.out.println(
-                "TIME " + method.getFullMethodName() + " " + (System.nanoTime() - t0) / 1000000);
     }
 
     private static void work(Client neighbour) {

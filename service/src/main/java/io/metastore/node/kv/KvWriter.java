@@ -16,9 +16,11 @@ import io.metastore.command.RequestIdentity;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.ReadTxn;
+import io.metastore.mvcc.row.KeyRange;
 import io.metastore.node.access.Caller;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.Failures;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
@@ -82,6 +84,17 @@ public final class KvWriter {
                 command.hasTxn()
                         ? AnswerSizes.keysMax(command.getTxn())
                         : AnswerSizes.keysMax(command.getDeleteRange());
+        List<KeyRange> deleted = AnswerSizes.deletedRanges(command);
+        if (!deleted.isEmpty() && !store.isInMemory()) {
+            // What is in the log must fit into the heap, also at each start.
+            return answers.buildHeld(
+                            room ->
+                                    measure(deleted, room)
+                                            && (keysMax == 0 || measure(command, room)))
+                    .handle(this::allowance)
+                    .thenComposeAsync(
+                            room -> submitCounted(command, room, caller), caller.executor());
+        }
         boolean showsKeys = keysMax > 0;
         if (!showsKeys) {
             return submit(command, AnswerRoom.UNBOUNDED, caller);
@@ -108,6 +121,19 @@ public final class KvWriter {
                 caller.origin().host(),
                 caller.executor(),
                 caller.trace());
+    }
+
+    private boolean measure(List<KeyRange> deleted, AnswerRoom room) {
+        try (ReadTxn txn = store.read()) {
+            deleted.stream()
+                    .filter(range -> !range.isEmpty())
+                    .forEach(range -> txn.measureDeletion(range, room));
+        } catch (EtcdException e) {
+            throw e.error() == EtcdError.ANSWER_TOO_LARGE
+                    ? EtcdError.WRITE_TOO_LARGE.exception()
+                    : e;
+        }
+        return true;
     }
 
     /** Takes the room that the response needs in the present state. */
