@@ -33,6 +33,9 @@ final class ApplyContext {
     /** That of the present command. */
     Spending spending = Spending.FREE;
 
+    /** What the keys of the leases that have ended take in the batch. */
+    long revokedBytes;
+
     private @Nullable AnswerRoom room;
     private boolean answerTooLarge;
     private long changeBytes;

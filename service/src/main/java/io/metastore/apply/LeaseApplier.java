@@ -12,9 +12,18 @@ import io.metastore.command.LeaseExpiry;
 import io.metastore.lease.Lease;
 import io.metastore.mvcc.WriteTxn;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Applies grants, keepalives, revocations and expiries of leases. */
 final class LeaseApplier {
+    /** What a key takes in a batch besides its copies. */
+    private static final int KEY_BYTES = 500;
+
+    private static final int KEY_COPIES = 5;
+
+    /** A lease that takes less ends at once, whatever others in its entry have taken. */
+    private static final int SMALL_BYTES = 64 << 10;
+
     private LeaseApplier() {}
 
     static LeaseGrantResponse grant(ApplyContext context, LeaseGrantRequest request) {
@@ -49,15 +58,30 @@ final class LeaseApplier {
         for (long id : expiry.getIdsList()) {
             if (context.leases().isExpired(id)) {
                 revoke(context, id);
-                context.leaseExpired();
+                if (!context.leases().exists(id)) {
+                    context.leaseExpired();
+                }
             }
         }
         return expiry;
     }
 
-    /** Revokes one lease and deletes its keys in one revision. */
+    /**
+     * Revokes one lease and deletes its keys in one revision. If no entry has the memory for that,
+     * each takes a part.
+     */
     private static long revoke(ApplyContext context, long id) {
-        List<byte[]> keys = context.leases().revoke(id);
+        long bytesMax =
+                Math.max(SMALL_BYTES, context.spending.revokedBytesMax() - context.revokedBytes);
+        long[] bytes = {0};
+        Predicate<byte[]> fits =
+                key -> {
+                    boolean room = bytes[0] < bytesMax;
+                    bytes[0] += bytes(key);
+                    return room;
+                };
+        List<byte[]> keys = context.leases().revoke(id, fits, context.revokedBytes == 0);
+        context.revokedBytes += keys.stream().mapToLong(LeaseApplier::bytes).sum();
         WriteTxn txn = context.begin();
         for (byte[] key : keys) {
             txn.deleteRange(UnsafeByteOperations.unsafeWrap(key), ByteString.EMPTY, deleted -> {});
@@ -65,5 +89,9 @@ final class LeaseApplier {
         long revision = txn.revision();
         context.end(txn);
         return revision;
+    }
+
+    private static long bytes(byte[] key) {
+        return KEY_BYTES + (long) KEY_COPIES * key.length;
     }
 }

@@ -62,6 +62,12 @@ public final class Spending {
         return row == null ? 0 : ByteBuffer.wrap(row).getLong();
     }
 
+    long revokedBytesMax() {
+        return allowance.getRevokedBytesMax() == 0
+                ? Long.MAX_VALUE
+                : allowance.getRevokedBytesMax();
+    }
+
     /** A compare has read a version. */
     void compared(KeyValue version) {
         if (allowance.getComparedBytesMax() > 0) {

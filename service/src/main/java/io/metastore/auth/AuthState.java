@@ -1,5 +1,6 @@
 package io.metastore.auth;
 
+import com.google.common.base.Suppliers;
 import com.google.protobuf.ByteString;
 import io.metastore.api.authpb.Role;
 import io.metastore.api.authpb.User;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,8 @@ public final class AuthState {
     private final Map<String, User> users;
     private final Map<String, Role> roles;
     private final ByteString tokenKey;
+
+    private final Supplier<Long> memoryBytes = Suppliers.memoize(this::countMemory);
 
     /** The keys of the roles that have been used. All users of a role share them. */
     private final Map<String, Rights> roleRights = new ConcurrentHashMap<>();
@@ -89,6 +93,10 @@ public final class AuthState {
 
     /** The most that users and roles take in memory, with what follows from them. */
     public long memoryBytes() {
+        return memoryBytes.get();
+    }
+
+    private long countMemory() {
         long bytes = 0;
         for (User user : users.values()) {
             bytes +=

@@ -39,6 +39,10 @@ final class ConnectionAccount implements MessageMemory.Holder {
     private volatile long progressNanos;
     private long moved;
     private long requestBytes;
+
+    /** Of whole requests. They wait for the member, so their client has not stalled. */
+    private volatile long servedBytes;
+
     private boolean closed;
 
     ConnectionAccount(ClientConnections clients, Channel channel, AtomicLong clientRequests) {
@@ -78,9 +82,11 @@ final class ConnectionAccount implements MessageMemory.Holder {
     }
 
     /** Counts a whole request while it is served, or with a negative size its end. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only the event loop writes.
     void serve(long bytes) {
         if (!closed) {
             count(bytes);
+            servedBytes += bytes;
         }
     }
 
@@ -139,7 +145,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
 
     /** Counts a response. That is no progress of the client. */
     void hold(long bytes) {
-        if (held.bytes() == 0) {
+        if (heldBytes() == 0) {
             progressed();
         }
         if (!closed) {
@@ -151,7 +157,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
     void move(long bytes) {
         hold(bytes);
         moved += Math.abs(bytes);
-        if (moved >= Math.max(PROGRESS_BYTES, held.bytes() / PROGRESS_FRACTION)) {
+        if (moved >= Math.max(PROGRESS_BYTES, heldBytes() / PROGRESS_FRACTION)) {
             progressed();
         }
     }
@@ -173,7 +179,7 @@ final class ConnectionAccount implements MessageMemory.Holder {
 
     @Override
     public long heldBytes() {
-        return held.bytes();
+        return Math.max(0, held.bytes() - servedBytes);
     }
 
     @Override

@@ -19,6 +19,11 @@ public record Lease(long id, long ttlSeconds, long expiryMillis) {
         return expiryMillis - clockMillis;
     }
 
+    /** Whether it has ended, and only waits for the rest of its keys to be deleted. */
+    public boolean isEnding() {
+        return expiryMillis == 0;
+    }
+
     Lease renewed(long clockMillis) {
         return granted(id, ttlSeconds, clockMillis);
     }

@@ -3,7 +3,9 @@ package io.metastore.lease;
 import io.metastore.api.EtcdError;
 import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Changes leases in one write batch. Confined to the apply thread. */
@@ -68,7 +70,7 @@ public final class LeaseWriter {
     /** Renews a lease for its full TTL. Returns null if the lease does not exist. */
     public @Nullable Lease keepAlive(long id) {
         Lease before = LeaseRows.find(batch, id);
-        if (before == null) {
+        if (before == null || before.isEnding()) {
             return null;
         }
         Lease after = before.renewed(store.clockMillis());
@@ -91,16 +93,39 @@ public final class LeaseWriter {
      * @throws io.metastore.api.EtcdException if the lease does not exist
      */
     public List<byte[]> revoke(long id) {
+        return revoke(id, key -> true, true);
+    }
+
+    /**
+     * The same if all its keys fit. Otherwise the lease stays, expired for good.
+     *
+     * @param fits is asked for one key after the other, until it says no
+     * @param inPart whether the keys before that are returned then, and no longer attached
+     */
+    public List<byte[]> revoke(long id, Predicate<byte[]> fits, boolean inPart) {
         Lease lease = LeaseRows.find(batch, id);
         if (lease == null) {
             throw EtcdError.LEASE_NOT_FOUND.exception();
         }
-        List<byte[]> keys = LeaseRows.attachedKeys(batch, id);
-        for (byte[] key : keys) {
-            detach(id, key);
+        List<byte[]> keys = new ArrayList<>();
+        boolean[] all = {true};
+        LeaseRows.visitKeys(
+                batch,
+                id,
+                key -> {
+                    all[0] = fits.test(key);
+                    return all[0] && keys.add(key);
+                });
+        if (all[0]) {
+            batch.delete(Keyspace.LEASE, LeaseRows.leaseKey(id));
+            store.replaced(lease, null);
+        } else {
+            set(lease, new Lease(id, lease.ttlSeconds(), 0));
         }
-        batch.delete(Keyspace.LEASE, LeaseRows.leaseKey(id));
-        store.replaced(lease, null);
+        if (!all[0] && !inPart) {
+            return List.of();
+        }
+        keys.forEach(key -> detach(id, key));
         return keys;
     }
 

@@ -134,6 +134,7 @@ public enum Level {
             "metastore.Allowance.kept_bytes_max",
             "metastore.Allowance.compared_bytes_max",
             "metastore.Allowance.all_kept_bytes_max",
+            "metastore.Allowance.revoked_bytes_max",
             "metastore.TenantRecord.by_host_only",
             "metastore.TenantChange.awaits_data",
             "metastore.TenantChange.copied");

@@ -53,13 +53,6 @@ public final class MvccStore {
         }
     }
 
-    /** Whether the state is in memory, so that no change of it can take much more. */
-    public boolean isInMemory() {
-        try (Snapshot state = engine.briefSnapshot()) {
-            return state.countsWithoutScan();
-        }
-    }
-
     /** Starts a transaction for one command in {@code batch}. */
     public WriteTxn write(WriteBatch batch) {
         return new WriteTxn(batch, sharesValues.getAsBoolean());

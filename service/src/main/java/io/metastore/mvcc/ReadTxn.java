@@ -8,12 +8,14 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.LongScanException;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.KeyMetadata;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.mvcc.row.Revisions;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -32,6 +34,8 @@ public final class ReadTxn implements ReadView, AutoCloseable {
 
     /** What each of the three rows of a deletion takes in a batch, besides the key. */
     private static final int DELETION_BYTES = 90;
+
+    private static final int LITTLE_BYTES = 24 << 10;
 
     private final Snapshot snapshot;
     private final Revisions revisions;
@@ -121,6 +125,28 @@ public final class ReadTxn implements ReadView, AutoCloseable {
 
     private boolean isAtMost(Keyspace keyspace, byte[] from, byte @Nullable [] to, long rows) {
         return snapshot.countUpTo(keyspace, from, to, rows + 1) <= rows;
+    }
+
+    /**
+     * Whether deleting some ranges needs no {@link #measureDeletion}: they have few keys, or the
+     * state is in memory anyway. Cheap in a brief view.
+     */
+    public boolean deletesLittle(List<KeyRange> ranges) {
+        if (snapshot.countsWithoutScan()) {
+            return true;
+        }
+        long bytes = 0;
+        for (KeyRange range : ranges) {
+            try (Cursor rows =
+                    snapshot.scan(Keyspace.LATEST, range.from(), range.to(), Direction.FORWARD)) {
+                while (bytes < LITTLE_BYTES && rows.next()) {
+                    bytes += rows.key().length + DELETION_BYTES;
+                }
+            } catch (LongScanException manyDeleted) {
+                return false;
+            }
+        }
+        return bytes < LITTLE_BYTES;
     }
 
     /**

@@ -214,7 +214,11 @@ public final class Node implements AutoCloseable {
                 identity().memberId(),
                 writeBytesMax,
                 Runtime.getRuntime().maxMemory(),
-                () -> tenant().guards());
+                () -> tenant().guards(),
+                () ->
+                        tenants().all().stream()
+                                .mapToLong(other -> other.stores.auth().state().memoryBytes())
+                                .sum());
     }
 
     boolean isRecovering() {

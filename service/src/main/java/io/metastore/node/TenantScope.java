@@ -85,6 +85,7 @@ final class TenantScope {
     void change(TenantRecord next) {
         record = next;
         Objects.requireNonNull(pacing).limitsChanged();
+        time.forgive();
     }
 
     NodeEnvironment environment() {
@@ -96,14 +97,14 @@ final class TenantScope {
                 node.proposals(),
                 this::record,
                 stores.state(),
-                stores.engine()::sizeBytes,
-                counts,
+                stores.engine(),
+                time,
                 node.settings.auth().bcryptCost());
     }
 
     /** Called once. */
     Pacing pacing(Engine engine) {
-        pacing = new TenantPacing(this::limits, engine, counts, threads, environment, time);
+        pacing = new TenantPacing(this::limits, engine, counts, threads, environment);
         return pacing;
     }
 

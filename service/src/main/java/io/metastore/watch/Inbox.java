@@ -16,6 +16,9 @@ import java.util.function.LongSupplier;
  * has sent those it took.
  */
 final class Inbox {
+    /** A stream is also blocked while a large response is encoded, or waits for memory. */
+    static final long STALL_NANOS = 3_000_000_000L;
+
     private final WatchStream stream;
     private final WatchLimits limits;
     private final WatchStats stats;
@@ -29,6 +32,8 @@ final class Inbox {
     private boolean blocked;
 
     private long blockedBytes;
+    private boolean noticed;
+    private long noticedNanos;
     private boolean ended;
     private List<Delivery> waiting = new ArrayList<>();
     private List<Delivery> taken = List.of();
@@ -88,14 +93,21 @@ final class Inbox {
         }
     }
 
-    /** Returns whether it has begun to hold memory. */
-    boolean block() {
-        if (blocked || ended) {
-            return false;
+    void block() {
+        if (!blocked && !ended) {
+            blocked = true;
+            noticed = false;
+            count(waitingBytes + takenBytes);
         }
-        blocked = true;
-        count(waitingBytes + takenBytes);
-        return blockedBytes > 0;
+    }
+
+    /** Whether it holds memory, and has been blocked for a while since this was first asked. */
+    boolean isStalled(long nowNanos) {
+        if (!noticed) {
+            noticed = true;
+            noticedNanos = nowNanos;
+        }
+        return blockedBytes > 0 && nowNanos - noticedNanos >= STALL_NANOS;
     }
 
     long blockedBytes() {

@@ -3,7 +3,6 @@ package io.metastore.watch;
 import io.metastore.api.EtcdError;
 import io.metastore.mvcc.Change;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -149,6 +148,7 @@ public final class WatchHub implements AutoCloseable {
                             .toList();
         }
         due.forEach(WatchStream::progressDueLater);
+        endLargest(nowNanos);
     }
 
     /** Cancels the watchers whose clients may no longer see their keys. Called by any thread. */
@@ -246,27 +246,45 @@ public final class WatchHub implements AutoCloseable {
         }
     }
 
-    /**
-     * Notes that the client of a stream does not read. If the events of such streams take far too
-     * much memory, the one with most ends.
-     */
+    /** Notes that a stream cannot send now. */
     void blocked(Inbox inbox) {
-        WatchStream largest = null;
         synchronized (lock) {
-            if (inbox.block()
-                    && environment.memory().usedBytes() / 2 > environment.memory().limitBytes()) {
-                largest =
-                        Collections.max(
-                                streams,
-                                Comparator.comparingLong(stream -> stream.inbox().blockedBytes()));
-                largest.inbox().end();
+            inbox.block();
+        }
+    }
+
+    /**
+     * While the events of blocked streams take far too much memory, ends the one with most among
+     * those that stay blocked.
+     */
+    private void endLargest(long nowNanos) {
+        List<WatchStream> ending = new ArrayList<>();
+        synchronized (lock) {
+            if (isFarTooMuch()) {
+                List<WatchStream> stalled =
+                        streams.stream()
+                                .filter(stream -> stream.inbox().isStalled(nowNanos))
+                                .toList();
+                for (WatchStream stream :
+                        stalled.stream()
+                                .sorted(
+                                        Comparator.comparingLong(
+                                                one -> -one.inbox().blockedBytes()))
+                                .toList()) {
+                    if (isFarTooMuch()) {
+                        stream.inbox().end();
+                        ending.add(stream);
+                        stats.refused();
+                    }
+                }
             }
         }
-        if (largest != null) {
-            stats.refused();
-            // Clients of etcd resume such a stream, and miss nothing.
-            largest.failLater(EtcdError.STOPPED);
-        }
+        // Clients of etcd resume such a stream, and miss nothing.
+        ending.forEach(stream -> stream.failLater(EtcdError.STOPPED));
+    }
+
+    private boolean isFarTooMuch() {
+        return environment.memory().usedBytes() / 2 > environment.memory().limitBytes();
     }
 
     /** Advances the watchers for which a page of history was read. */

@@ -15,16 +15,21 @@ final class LimitsPage {
             # Limits
 
             The limits are set so that no client can end a member or make the calls of others fail, and others wait no longer than
-            they would on etcd, or 100 ms if that is more. There are three exceptions. As in etcd, a client that may write can fill the
-            quota for all. One that does not read its responses can get large requests of others rejected for some seconds. And a new
-            process is slower for its first seconds.
+            they would on etcd, or 100 ms if that is more. These are the exceptions:
+
+            - As in etcd, a client that may write can fill the quota of its tenant. In `default`, that is the quota of the cluster.
+            - A client that does not read its responses can get large requests of its tenant rejected for some seconds. From `default`, that also hits the other tenants.
+            - All wait for each single write. One that deletes 100,000 keys, or ends a lease with as many, takes up to a second.
+            - A new process is slower for its first seconds.
+            - A connection with TLS and a watch takes about 22 kB. With a heap below 1 GiB, lower `max-connections`.
+            - Below [level](upgrade.md#levels) 8, puts with `ignore_value` and leases with very many keys can take more memory than a member has.
 
             This page lists the limits that have a setting, the metric that shows each, and what happens to a client that reaches it.
             [HTTP](rest.md) has some fixed limits of its own.
             Each [tenant](tenants.md#limits) has its own quota and limits, and at most a quarter of several of these.
 
-            - `metastore_client_refusals_total` counts refusals by the label `limit`, which is the name of the setting.
-            - The member logs a warning when clients reach one of these limits, at most once a minute for each.
+            - `metastore_client_refusals_total` counts refusals by the label `limit`, which is the name of the setting, or `strangers`.
+            - The member logs a warning when clients reach one of these limits, at most once a minute for each. For connections, it warns at four fifths.
             - Programs behind one proxy or NAT share its IP address. If there are many, raise `max-connections-per-address`.
             - A connection also takes a file. The limit for open files (`ulimit -n`) should be higher than `max-connections`.
 
@@ -52,6 +57,7 @@ final class LimitsPage {
             # Connections
             Connections to one URL that the member listens on|max-connections|metastore_client_refusals_total|The connection is closed at once.
             Those connections from one IP address|max-connections-per-address|metastore_client_refusals_total|The connection is closed at once.
+            Connections to tenants whose clients have not signed in (`strangers`): a sixteenth of all|max-connections|metastore_client_refusals_total|The oldest from the address with most is closed.
             Time until the first request, or until HTTP/2 has started|connection-start-timeout|metastore_client_refusals_total|The connection is closed.
             New connections from one IP address that wait for the member|max-waiting-connections-per-address|metastore_client_refusals_total|The connection is closed at once.
             Handshakes of TLS from one IP address that wait to begin|max-waiting-connections-per-address|metastore_client_tls_handshakes_total|The connection is closed.
@@ -63,8 +69,10 @@ final class LimitsPage {
             # Requests
             Size of a request|max-request-bytes|grpc_server_handled_total|`etcdserver: request is too large`
             Operations in a transaction|max-txn-ops|grpc_server_handled_total|`etcdserver: too many operations in txn request`
-            Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|The request waits briefly, then `etcdserver: too many requests`. Unfinished requests of one client take half of it at most.
-            Time without progress while others need the memory that a client holds|connection-stall-timeout|metastore_message_memory_dropped_connections_total|The connection is closed.
+            Memory for requests and responses in progress|message-memory-bytes|metastore_message_memory_refusals_total|The request waits briefly, then `etcdserver: too many requests`. The requests of one client take half of it at most.
+            Values that one write keeps with `ignore_value`: a quarter of this memory. In a tenant, as much for the values that it compares, or twice the tenant's size if that is more|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`
+            Keys that one write deletes with RocksDB. Each takes three times its size, and 270 bytes, of this memory|message-memory-bytes|grpc_server_handled_total|`this write keeps, compares or deletes more bytes than one write may`
+            Time in which a client must take 64 KiB and a sixteenth of what it holds, while others need that memory|connection-stall-timeout|metastore_message_memory_dropped_connections_total|The connection is closed.
             Writes that wait for a place in the log|max-waiting-writes|etcd_server_proposals_pending|`etcdserver: too many requests` for clients that already have such writes
             Bytes per second that one client can write in values of 256 KiB or more while others write|large-write-bytes|etcd_server_proposals_pending|The next of these writes waits for its time.
             Linearizable reads that wait until the member is up to date|max-waiting-reads|grpc_server_handled_total|`etcdserver: too many requests`
@@ -79,6 +87,7 @@ final class LimitsPage {
             Previous values of one revision for a watcher: a third of this memory, and at most 1 GiB|message-memory-bytes|metastore_watcher_refusals_total|The watcher gets all earlier events. Then it is canceled with `mvcc: previous values are too large` and the revision.
             Event streams over HTTP|max-event-streams|metastore_http_requests_in_progress|429 with the code `TOO_MANY_REQUESTS`; an `EventSource` is told to [try again](rest.md#events)
             Leases in the tenant `default`, by their number|max-leases|metastore_lease_refusals_total|The grant is rejected with `too many requests`.
+            Keys that end with their lease in one revision. Each takes five times its size, and 500 bytes, of this memory|message-memory-bytes|metastore_leases|They are deleted in several revisions. The lease cannot be renewed meanwhile.
             Leases|quota-backend-bytes|etcd_server_quota_backend_bytes|Leases are part of the data and count towards its quota.
             # Data
             Size of the data|quota-backend-bytes|etcd_server_quota_backend_bytes|`etcdserver: mvcc: database space exceeded`, and the alarm NOSPACE
@@ -90,6 +99,16 @@ final class LimitsPage {
 
     private static final String TAIL =
             """
+
+            ## Memory
+
+            These limits follow from the size of the heap (`-Xmx`). A tenant gets a quarter of the first two.
+
+            | What | Limit | Metric | At the limit |
+            |---|---|---|---|
+            | The keys of watchers, beyond 512 bytes for each, and the events that wait for clients who do not read | A sixteenth of the heap | `metastore_watch_memory_bytes` | Such a watcher is canceled with `mvcc: too many watchers`. Such a stream continues from the history. At twice the limit, the stream that holds most ends after 3 s with `etcdserver: server stopped`, and its client resumes it |
+            | Users and roles. Those of a restore or of a follower are never refused | A sixteenth of the heap for `default`, and as much for the other tenants | `grpc_server_handled_total` | `the users and roles take all the memory that they may have` |
+            | With the memory engine, the earlier states of snapshots that are being sent | 55 %% of the heap together with the data, and at least 10 %% | `metastore_old_states_memory_bytes` | The oldest snapshot ends with `the snapshot holds too much memory` |
 
             ## Fixed by the protocol
 

@@ -13,6 +13,8 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
 import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
+import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
+import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
@@ -33,6 +35,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
@@ -230,6 +233,60 @@ class LedgerTest {
         assertThat(member.node.messages().usedBytes()).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_lease_whose_keys_would_not_fit_into_the_heap_ends_in_parts(boolean revoked) {
+        start(false, -1);
+        Tenant tenant = member.node.tenant();
+        member.await(VirtualMember.grant(tenant, 1, 5));
+        long keys = member.node.messages().bytesMax() / 5 / MEBIBYTE + 3;
+        LongStream.range(0, keys)
+                .forEach(
+                        key ->
+                                member.await(
+                                        tenant.kv()
+                                                .put(
+                                                        PutRequest.newBuilder()
+                                                                .setKey(
+                                                                        copyFromUtf8(
+                                                                                key
+                                                                                        + "k"
+                                                                                                .repeat(
+                                                                                                        MEBIBYTE)))
+                                                                .setLease(1)
+                                                                .build(),
+                                                        UNLIMITED)));
+        long before = tenant.revision();
+
+        if (revoked) {
+            member.await(
+                    tenant.leases()
+                            .revoke(LeaseRevokeRequest.newBuilder().setID(1).build(), UNLIMITED));
+        } else {
+            while (tenant.revision() == before) {
+                member.passMillis(1);
+            }
+            assertThat(
+                            member.await(
+                                            tenant.leases()
+                                                    .keepAlive(
+                                                            LeaseKeepAliveRequest.newBuilder()
+                                                                    .setID(1)
+                                                                    .build(),
+                                                            UNLIMITED))
+                                    .getTTL())
+                    .isZero();
+            member.passMillis(1000);
+        }
+
+        assertThat(
+                        List.of(
+                                tenant.revision() - before,
+                                tenant.keyCount(),
+                                (long) tenant.leaseCount()))
+                .containsExactly(2L, 0L, 0L);
+    }
+
     @Test
     void ranges_at_an_earlier_revision_cover_the_keys_that_have_been_deleted() {
         start(false, -1);
@@ -341,7 +398,7 @@ class LedgerTest {
                 new Allowances(
                         member.node.proposals(),
                         tenant.stores,
-                        new Allowances.Member(1, 1, 64 * MEBIBYTE, tenant::guards));
+                        new Allowances.Member(1, 1, 64 * MEBIBYTE, tenant::guards, () -> 0));
         IntFunction<CompletionStage<?>> add =
                 role ->
                         limited.submit(

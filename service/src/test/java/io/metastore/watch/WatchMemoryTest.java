@@ -96,6 +96,15 @@ class WatchMemoryTest {
         hub.publish(history.write("a".repeat(15_000), "b".repeat(8000)));
         settle();
 
+        hub.tick(0);
+        settle();
+        assertThat(sinks)
+                .as("they may only be busy")
+                .extracting(FakeSink::error)
+                .containsOnlyNulls();
+        hub.tick(Inbox.STALL_NANOS);
+        settle();
+
         assertThat(sinks).extracting(FakeSink::error).containsExactly(EtcdError.STOPPED, null);
     }
 

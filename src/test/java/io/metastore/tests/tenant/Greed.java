@@ -219,9 +219,9 @@ final class Greed implements AutoCloseable {
 
     private void leaveListsUnread() {
         fill(400, 30_000);
-        for (int list = 0; list < 12; list++) {
+        for (Client reader : Stream.generate(this::connect).limit(12).toList()) {
             send(
-                    connect(),
+                    reader,
                     KVGrpc.getRangeMethod(),
                     false,
                     prefix("key/").setSortOrder(RangeRequest.SortOrder.DESCEND).build());

@@ -18,6 +18,7 @@ import io.metastore.turns.Budget;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,18 +36,26 @@ public final class Allowances implements Proposer {
     private static final int IMPORT_FACTOR = 6;
 
     /**
-     * The users and roles of "default" may take one part in so many of the heap, and those of a
-     * tenant a quarter of that.
+     * The users and roles of "default" may take one part in so many of the heap. All other tenants
+     * may take as much, and each a quarter of that.
      */
     private static final int USERS_FRACTION = 16;
 
     /**
      * What the member knows.
      *
-     * @param writeBytesMax what one write may keep, and at least compare
+     * @param writeBytesMax what one write may keep, and at least compare; a quarter of the memory
+     *     for messages
+     * @param usersBytes the memory of the users and roles of all other tenants than "default"
      */
     public record Member(
-            long id, long writeBytesMax, long heapBytes, Supplier<SpaceGuards> cluster) {}
+            long id,
+            long writeBytesMax,
+            long heapBytes,
+            Supplier<SpaceGuards> cluster,
+            LongSupplier usersBytes) {}
+
+    private static final int FEW_USERS_BYTES = 32 << 10;
 
     private final Proposer log;
     private final Stores stores;
@@ -84,16 +93,19 @@ public final class Allowances implements Proposer {
         };
     }
 
-    /** A usual password can always be changed. */
+    /** A usual password can always be changed, and a few users can always be added. */
     private boolean fitsAmongUsers(Command command) {
-        long max =
-                member.heapBytes()
-                        / USERS_FRACTION
-                        / (stores.state().isDefault() ? 1 : Budget.SHARES);
-        return (command.hasAuthUserChangePassword()
+        long bytes = stores.auth().state().memoryBytes() + command.getSerializedSize();
+        long max = member.heapBytes() / USERS_FRACTION;
+        if (bytes <= FEW_USERS_BYTES
+                || (command.hasAuthUserChangePassword()
                         && command.getAuthUserChangePassword().getHashedPassword().length()
-                                < AuthState.ENTRY_BYTES)
-                || stores.auth().state().memoryBytes() + command.getSerializedSize() <= max;
+                                < AuthState.ENTRY_BYTES)) {
+            return true;
+        }
+        return stores.state().isDefault()
+                ? bytes <= max
+                : bytes <= max / Budget.SHARES && member.usersBytes().getAsLong() <= max;
     }
 
     /** No quota has the room for the copy of a restore. */
@@ -115,6 +127,14 @@ public final class Allowances implements Proposer {
      * Each sum is read before its size, so a write in between counts twice rather than not at all.
      */
     private Command allowed(Command command) {
+        if ((command.hasLeaseRevoke() || command.hasLeaseExpiry())
+                && stores.level().isAtLeast(Level.LEDGER)) {
+            return command.toBuilder()
+                    .setAllowance(
+                            Allowance.newBuilder()
+                                    .setRevokedBytesMax(Budget.SHARES * member.writeBytesMax()))
+                    .build();
+        }
         boolean keeps = RequestCosts.keptValues(command) > 0;
         TenantRecord tenant =
                 stores.state().isDefault() || !RequestCosts.mayAdd(command) ? null : record();

@@ -85,7 +85,7 @@ public final class KvWriter {
                         ? AnswerSizes.keysMax(command.getTxn())
                         : AnswerSizes.keysMax(command.getDeleteRange());
         List<KeyRange> deleted = AnswerSizes.deletedRanges(command);
-        if (!deleted.isEmpty() && !store.isInMemory()) {
+        if (!deleted.isEmpty() && !isLittle(deleted)) {
             // What is in the log must fit into the heap, also at each start.
             return answers.buildHeld(
                             room ->
@@ -121,6 +121,12 @@ public final class KvWriter {
                 caller.origin().host(),
                 caller.executor(),
                 caller.trace());
+    }
+
+    private boolean isLittle(List<KeyRange> deleted) {
+        try (ReadTxn txn = store.readBriefly()) {
+            return txn.deletesLittle(deleted);
+        }
     }
 
     private boolean measure(List<KeyRange> deleted, AnswerRoom room) {

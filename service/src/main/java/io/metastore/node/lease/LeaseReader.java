@@ -35,6 +35,11 @@ public final class LeaseReader {
         this.workers = workers;
     }
 
+    boolean isEnding(long id) {
+        Lease lease = LeaseStore.find(engine, id);
+        return lease != null && lease.isEnding();
+    }
+
     /** Every lease, soonest expiry first. */
     LeaseLeasesResponse all() {
         LeaseLeasesResponse.Builder response =

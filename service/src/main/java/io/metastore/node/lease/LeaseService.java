@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
+import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseGrantResponse;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
@@ -23,7 +24,9 @@ import io.metastore.node.access.Caller;
 import io.metastore.node.admission.Admission;
 import io.metastore.node.replication.LinearizableReads;
 import io.metastore.node.replication.Proposer;
+import io.metastore.node.runtime.Failures;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
@@ -99,11 +102,30 @@ public final class LeaseService {
     public CompletionStage<LeaseRevokeResponse> revoke(LeaseRevokeRequest request, Caller caller) {
         Command.Builder command = Command.newBuilder().setLeaseRevoke(request);
         Consumer<PermissionCheck> permission = check -> check.writeLease(request.getID());
-        Supplier<CompletionStage<LeaseRevokeResponse>> write =
-                () -> propose(command, LeaseRevokeResponse.class, caller);
+        Supplier<CompletionStage<LeaseRevokeResponse>> write = () -> revokeAll(command, caller);
         return admission
                 .admit(0, caller.executor())
                 .thenCompose(admitted -> caller.changing(request, permission, write));
+    }
+
+    /** A lease with very many keys takes several commands. The leader sends some, too. */
+    private CompletionStage<LeaseRevokeResponse> revokeAll(Command.Builder command, Caller caller) {
+        return propose(command, LeaseRevokeResponse.class, caller)
+                .thenCompose(
+                        response ->
+                                reader.isEnding(command.getLeaseRevoke().getID())
+                                        ? revokeAll(command, caller)
+                                                .exceptionally(
+                                                        failure -> unlessGone(failure, response))
+                                        : CompletableFuture.completedFuture(response));
+    }
+
+    private static LeaseRevokeResponse unlessGone(Throwable failure, LeaseRevokeResponse response) {
+        if (Failures.cause(failure) instanceof EtcdException known
+                && known.error() == EtcdError.LEASE_NOT_FOUND) {
+            return response;
+        }
+        throw new CompletionException(Failures.cause(failure));
     }
 
     /** Renews a lease. The response for a lease that does not exist has a time to live of 0. */

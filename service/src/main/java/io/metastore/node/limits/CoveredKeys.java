@@ -8,17 +8,26 @@ import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.command.Command;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
+import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.LongScanException;
+import io.metastore.engine.Snapshot;
 import io.metastore.engine.View;
 import io.metastore.mvcc.row.IndexKey;
 import io.metastore.mvcc.row.KeyRange;
+import jakarta.ws.rs.PUT;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** The keys that the ranges of a write cover. The apply thread has to visit each of them. */
 final class CoveredKeys {
+    /** So many keys are counted on the event loop. */
+    private static final int BRIEF_KEYS_MAX = 256;
+
     private static final long OPERATION_NANOS = 20_000;
     private static final long KEY_NANOS = 5000;
     private static final long BYTE_NANOS = 2;
@@ -33,6 +42,16 @@ final class CoveredKeys {
 
     private long nanos;
     private int changes;
+
+    static CoveredKeys of(Command command) {
+        return new CoveredKeys(
+                switch (command.getRequestCase()) {
+                    case PUT -> command.getPut();
+                    case DELETE_RANGE -> command.getDeleteRange();
+                    case TXN -> command.getTxn();
+                    default -> command;
+                });
+    }
 
     /** Finds the ranges and the changes of a request, in both branches of a txn. */
     CoveredKeys(Message request) {
@@ -96,16 +115,24 @@ final class CoveredKeys {
     }
 
     boolean hasRanges() {
-        return !ranges.isEmpty() || hasPastRanges();
-    }
-
-    boolean hasPastRanges() {
-        return !pastRanges.isEmpty();
+        return !ranges.isEmpty() || !pastRanges.isEmpty();
     }
 
     /** A guess, which only decides how many writes may be under way. */
-    long expectedNanos(long keys) {
-        return nanos + keys * KEY_NANOS;
+    long expectedNanos(Engine engine) {
+        long many = WriteTime.AHEAD_NANOS_MAX / KEY_NANOS;
+        return nanos + KEY_NANOS * (hasRanges() ? countBriefly(engine, many).orElse(many) : 0);
+    }
+
+    /** Like {@link #count}, but empty if that takes too long for an event loop. */
+    OptionalLong countBriefly(Engine engine, long max) {
+        try (Snapshot state = engine.briefSnapshot()) {
+            boolean quick = state.countsWithoutScan() && pastRanges.isEmpty();
+            long keys = count(state, quick ? max : BRIEF_KEYS_MAX);
+            return keys < BRIEF_KEYS_MAX || quick ? OptionalLong.of(keys) : OptionalLong.empty();
+        } catch (LongScanException manyDeleted) {
+            return OptionalLong.empty();
+        }
     }
 
     /** Counts no further than {@code max}. */

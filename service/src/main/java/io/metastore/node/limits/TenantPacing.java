@@ -4,7 +4,6 @@ import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.engine.Engine;
-import io.metastore.engine.LongScanException;
 import io.metastore.engine.Snapshot;
 import io.metastore.mvcc.hash.StoreHasher;
 import io.metastore.node.access.Caller;
@@ -14,6 +13,7 @@ import io.metastore.node.access.RequestRow;
 import io.metastore.node.access.RequestRow.Charge;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.TaskScheduler;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -36,9 +36,6 @@ public final class TenantPacing implements Pacing {
     /** For the few requests that need no user. */
     private static final long STRANGERS_PER_SECOND = 100;
 
-    /** So many keys are counted on the event loop. */
-    private static final int BRIEF_KEYS_MAX = 256;
-
     /** A control plane lists all it has when it starts, and a large deletion is rare. */
     static final int LARGE_BURST_SECONDS = 4;
 
@@ -50,7 +47,7 @@ public final class TenantPacing implements Pacing {
     private final TokenBucket writtenBytes;
     private final TokenBucket importedBytes;
     private final TokenBucket strangers;
-    private final WriteTime time;
+
     private final TokenBucket reads;
     private final TokenBucket readBytes;
 
@@ -68,9 +65,7 @@ public final class TenantPacing implements Pacing {
             Engine engine,
             TenantCounts counts,
             TenantThreads threads,
-            NodeEnvironment environment,
-            WriteTime time) {
-        this.time = time;
+            NodeEnvironment environment) {
         this.limits = limits;
         this.engine = engine;
         this.counts = counts;
@@ -100,7 +95,6 @@ public final class TenantPacing implements Pacing {
                         wholeReads,
                         compactions)
                 .forEach(TokenBucket::forgive);
-        time.forgive();
     }
 
     @Override
@@ -220,11 +214,14 @@ public final class TenantPacing implements Pacing {
                         EtcdError.TENANT_WRITES);
         writes.take(covered.changes(), now.getWritesPerSecond());
         writtenBytes.take(request.getSerializedSize(), now.getWriteBytesPerSecond());
-        Supplier<CompletionStage<T>> timed =
-                covered.hasRanges()
-                        ? () -> ranged(covered, now, caller, operation)
-                        : () -> time.run(covered.expectedNanos(0), caller.executor(), operation);
-        return charged(after(waitNanos, caller, timed), now);
+        return charged(
+                after(
+                        waitNanos,
+                        caller,
+                        covered.hasRanges()
+                                ? () -> ranged(covered, now, caller, operation)
+                                : operation),
+                now);
     }
 
     /** Time can be charged only afterwards, so this bounds how long a single write takes. */
@@ -240,20 +237,14 @@ public final class TenantPacing implements Pacing {
                                 counts.refusals.increment();
                                 throw EtcdError.TENANT_KEYS_PER_WRITE.exception();
                             }
-                            return time.run(
-                                    covered.expectedNanos(keys), caller.executor(), operation);
+                            return operation.get();
                         });
     }
 
     private CompletionStage<Long> count(CoveredKeys covered, long max, Caller caller) {
-        try (Snapshot state = engine.briefSnapshot()) {
-            boolean quick = state.countsWithoutScan() && !covered.hasPastRanges();
-            long keys = covered.count(state, quick ? max : BRIEF_KEYS_MAX);
-            if (keys < BRIEF_KEYS_MAX || quick) {
-                return CompletableFuture.completedFuture(keys);
-            }
-        } catch (LongScanException manyDeleted) {
-            // A worker counts them.
+        OptionalLong few = covered.countBriefly(engine, max);
+        if (few.isPresent()) {
+            return CompletableFuture.completedFuture(few.getAsLong());
         }
         return CompletableFuture.supplyAsync(
                         () -> {

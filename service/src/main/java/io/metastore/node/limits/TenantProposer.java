@@ -7,10 +7,12 @@ import io.metastore.apply.StateStores;
 import io.metastore.auth.AuthState;
 import io.metastore.command.Command;
 import io.metastore.command.TenantRecord;
+import io.metastore.engine.Engine;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.node.auth.Authentication;
 import io.metastore.node.replication.Proposals;
 import io.metastore.node.replication.Proposer;
+import io.metastore.node.runtime.Failures;
 import io.metastore.tenant.TenantRules;
 import io.metastore.tracing.RequestTrace;
 import io.metastore.turns.Budget;
@@ -19,7 +21,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,8 @@ public final class TenantProposer implements Proposer {
     private final Proposals proposals;
     private final Supplier<TenantRecord> tenant;
     private final StateStores stores;
-    private final LongSupplier sizeBytes;
+    private final Engine engine;
+    private final WriteTime time;
     private final TenantCounts counts;
     private final int ownHashCost;
     private final String turn;
@@ -54,15 +56,16 @@ public final class TenantProposer implements Proposer {
             Proposals proposals,
             Supplier<TenantRecord> tenant,
             StateStores stores,
-            LongSupplier sizeBytes,
-            TenantCounts counts,
+            Engine engine,
+            WriteTime time,
             int ownHashCost) {
+        this.time = time;
         this.ownHashCost = ownHashCost;
         this.proposals = proposals;
         this.tenant = tenant;
         this.stores = stores;
-        this.sizeBytes = sizeBytes;
-        this.counts = counts;
+        this.engine = engine;
+        this.counts = time.counts;
         turn = "tenant " + tenant.get().getNumber();
         turnOfLeases = turn + " leases";
     }
@@ -78,7 +81,18 @@ public final class TenantProposer implements Proposer {
         if (command.hasLeaseKeepAlive() || command.hasLeaseExpiry()) {
             return proposals.submit(own, room, turnOfLeases, executor, trace);
         }
-        EtcdError refusal = refusal(command);
+        Supplier<CompletionStage<Message>> queued = () -> queue(own, room, executor, trace);
+        // A copy has a rate of its own, and a move must not wait for the tenant's clients.
+        if (command.hasImportPart() || command.hasModeChange()) {
+            return queued.get();
+        }
+        return Failures.inStage(
+                () -> time.run(CoveredKeys.of(command).expectedNanos(engine), executor, queued));
+    }
+
+    private CompletionStage<Message> queue(
+            Command own, AnswerRoom room, Executor executor, RequestTrace trace) {
+        EtcdError refusal = refusal(own);
         if (refusal != null) {
             counts.refused();
             return CompletableFuture.failedFuture(refusal.exception());
@@ -137,7 +151,7 @@ public final class TenantProposer implements Proposer {
                 > USER_BYTES_MAX) {
             return EtcdError.TENANT_USERS;
         }
-        return sizeBytes.getAsLong() > tenant.get().getLimits().getQuotaBytes()
+        return engine.sizeBytes() > tenant.get().getLimits().getQuotaBytes()
                 ? EtcdError.NO_SPACE
                 : null;
     }

@@ -40,7 +40,7 @@ public final class WriteTime {
     private final LongSupplier percent;
     private final long waitMillisMax;
     private final TaskScheduler timer;
-    private final TenantCounts counts;
+    final TenantCounts counts;
     private final Deque<Waiting> waiting = new ArrayDeque<>(1);
     private long usualNanos;
     private long aheadNanos;
@@ -81,7 +81,8 @@ public final class WriteTime {
         return time.waitNanos() > OVERDUE_NANOS;
     }
 
-    void forgive() {
+    /** The debt was counted at a share that no longer holds. */
+    public void forgive() {
         time.forgive();
     }
 

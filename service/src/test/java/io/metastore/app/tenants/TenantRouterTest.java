@@ -103,6 +103,8 @@ final class TenantRouterTest {
         securePort =
                 listen(
                         new HttpServerOptions()
+                                // The first handshake of a JVM can take long on a busy machine.
+                                .setSslHandshakeTimeout(120)
                                 .setSsl(true)
                                 .setUseAlpn(true)
                                 .setClientAuth(ClientAuth.REQUEST)

@@ -26,6 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The cookie over TLS. {@code SessionTest} has the one without. */
 final class SessionCookieTest {
+    /** The first handshake of a JVM can take long on a busy machine. */
+    private static final int HANDSHAKE_SECONDS = 120;
+
     private static final long PATIENCE_SECONDS = 120;
 
     private final Vertx vertx = Vertx.vertx();
@@ -55,7 +58,11 @@ final class SessionCookieTest {
                 new PemKeyCertOptions()
                         .setCertPath(files.certificate().toString())
                         .setKeyPath(files.key().toString());
-        var options = new HttpServerOptions().setSsl(true).setKeyCertOptions(certificate);
+        var options =
+                new HttpServerOptions()
+                        .setSslHandshakeTimeout(HANDSHAKE_SECONDS)
+                        .setSsl(true)
+                        .setKeyCertOptions(certificate);
         var server =
                 vertx.createHttpServer(options)
                         .requestHandler(
@@ -71,7 +78,10 @@ final class SessionCookieTest {
         String answer =
                 await(
                         vertx.createHttpClient(
-                                        new HttpClientOptions().setSsl(true).setTrustAll(true))
+                                        new HttpClientOptions()
+                                                .setSslHandshakeTimeout(HANDSHAKE_SECONDS)
+                                                .setSsl(true)
+                                                .setTrustAll(true))
                                 .request(HttpMethod.GET, port, "localhost", "/")
                                 .compose(
                                         request ->
