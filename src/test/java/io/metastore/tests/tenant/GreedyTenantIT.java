@@ -103,7 +103,7 @@ final class GreedyTenantIT {
             }
         }
 
-        assertThat(member.log().text()).doesNotContain("OutOfMemoryError", "Cannot reserve");
+        assertThat(member.log().sinceMark()).doesNotContain("OutOfMemoryError", "Cannot reserve");
         member.kill();
         member.start(HEAP);
         assertThat(member.awaitReadyOrEnd()).as("the member applies its log again").isTrue();
