@@ -54,6 +54,9 @@ final class ImportApplier {
             state.setSequence(request.getSequence())
                     .setPrimaryRevision(
                             Math.max(state.getPrimaryRevision(), request.getPrimaryRevision()));
+            if (request.hasTenants()) {
+                state.setTenants(request.getTenants());
+            }
             if (!request.getData().isEmpty()) {
                 state.setImportedUnixSeconds(context.unixSeconds());
             }

@@ -48,6 +48,8 @@ import io.smallrye.mutiny.Uni;
 import jakarta.inject.Inject;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** {@code metastore.v1.Admin}, and the model for further services of our own. Event loop. */
 @GrpcService
@@ -61,6 +63,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private final SpaceService space;
     private final StandbyService standby;
     private final BackupReports backups;
+    private final Function<String, @Nullable Tenant> others;
 
     @Inject
     AdminGrpcService(Calls calls, Node node) {
@@ -72,6 +75,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
         upgrades = node.services().upgrades();
         top = tenant.member().top();
         backups = tenant.member().backupReports();
+        others = name -> tenant.isDefault() ? node.tenants().present().named(name) : null;
         times = tenant.times();
         browse = tenant.browsing();
         indexes = tenant.indexService();
@@ -163,7 +167,15 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
 
     @Override
     public Uni<ReportBackupResponse> reportBackup(BackupReport request) {
-        return calls.unary(request, backups::report);
+        return calls.unary(
+                request, (report, caller) -> backups.report(report, caller, this::passOn));
+    }
+
+    private void passOn(String name, BackupReport report) {
+        Tenant tenant = others.apply(name);
+        if (tenant != null) {
+            tenant.member().backupReports().keep(report);
+        }
     }
 
     /** Gives the rejection of a request's arguments its status. */

@@ -137,7 +137,11 @@ public enum Level {
             "metastore.Allowance.revoked_bytes_max",
             "metastore.TenantRecord.by_host_only",
             "metastore.TenantChange.awaits_data",
-            "metastore.TenantChange.copied");
+            "metastore.TenantChange.copied",
+            "metastore.v1.ImportRequest.tenants",
+            "metastore.v1.FollowedTenants.idle_epochs",
+            "metastore.v1.FollowedTenants.unix_millis",
+            "metastore.v1.FollowedTenants.missing");
 
     /** The highest level that this program can run at. */
     public static final Level HIGHEST = values()[values().length - 1];

@@ -100,6 +100,8 @@ public final class Tenant {
     /** What only a tenant besides "default" has. */
     final @Nullable TenantScope scope;
 
+    volatile long changedIndex;
+
     private final Node node;
     private final NodeSettings settings;
     private final NodeEnvironment environment;
@@ -368,10 +370,19 @@ public final class Tenant {
                 scope == null ? settings.count("max-leases") : () -> (int) limits().getLeases());
     }
 
+    /** No later entry of the log has changed a tenant besides "default". */
+    public long changedIndex() {
+        return changedIndex;
+    }
+
     private StandbyService createStandby() {
         var status =
                 new StandbyStatus(
-                        stores, this::siteId, this::importBytesMax, environment.wallMillis());
+                        stores,
+                        node.stores.standby(),
+                        this::siteId,
+                        this::importBytesMax,
+                        environment.wallMillis());
         status.logTo(environment.events(), node::isRecovering);
         return new StandbyService(
                 status, proposer, reads, guards.admission(), environment.randomLongs());

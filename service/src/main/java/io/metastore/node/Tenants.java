@@ -89,6 +89,7 @@ public final class Tenants {
     private final BackupService.Permits backups;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private volatile Present present;
+    private volatile long changedIndex;
     private volatile NodeSettings settings;
 
     /** Whether all tenants together have as many watchers as the member may have. */
@@ -109,6 +110,11 @@ public final class Tenants {
     /** In the order in which they were added. */
     public Collection<Tenant> all() {
         return Collections.unmodifiableCollection(present.byNumber.values());
+    }
+
+    /** No later entry of the log has changed the register. */
+    public long changedIndex() {
+        return changedIndex;
     }
 
     public void onChange(Listener listener) {
@@ -268,6 +274,7 @@ public final class Tenants {
             Tenant tenant = present.numbered(part.tenant());
             if (tenant != null && register.numbered(part.tenant()) != null) {
                 EntryApplier.publish(tenant.stores, tenant.watches(), part.result());
+                tenant.changedIndex = node.stores.engine().appliedIndex();
                 times.charge(part.tenant(), Objects.requireNonNull(tenant.scope).time::applied);
                 if (part.result().compacted()) {
                     tenant.maintenance().compaction().wake();
@@ -285,6 +292,7 @@ public final class Tenants {
             if (node.stores.tenants().register().numbered(tenant.number()) != null) {
                 rows.count(tenant.number());
                 tenant.stores.state().reload();
+                tenant.changedIndex = node.stores.engine().appliedIndex();
                 tenant.watches().reset(tenant.revision());
                 tenant.maintenance().compaction().wake();
             }
@@ -315,6 +323,7 @@ public final class Tenants {
             next.put(record.getNumber(), tenant);
         }
         present = new Present(register, new LinkedHashMap<>(next));
+        changedIndex = node.stores.engine().appliedIndex();
         restricted.forEach(tenant -> listeners.forEach(listener -> listener.restricted(tenant)));
         placed.forEach(tenant -> listeners.forEach(listener -> listener.placed(tenant)));
         ended.values().forEach(this::end);
@@ -342,6 +351,7 @@ public final class Tenants {
                         node,
                         node.stores.ofTenant(record.getNumber(), rows::flushSoon),
                         new TenantScope(node, record, backups));
+        tenant.changedIndex = node.stores.engine().appliedIndex();
         sums.add(tenant);
         limit(tenant);
         tenant.maintenance().compaction().start();

@@ -3,6 +3,7 @@ package io.metastore.standby;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
+import io.metastore.api.admin.FollowedTenants;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.engine.Cursor;
@@ -14,6 +15,7 @@ import io.metastore.engine.WriteBatch;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -59,6 +61,19 @@ public final class StandbyStore {
 
     public static boolean awaitsData(StandbyState state) {
         return state.getMode() == Mode.LOADING && state.getPrimary().isEmpty();
+    }
+
+    /** The state of a tenant, with the later times that "default" has for it while it is idle. */
+    public static StandbyState withIdleTime(StandbyState tenant, StandbyState ofDefault) {
+        FollowedTenants told = ofDefault.getTenants();
+        if (told.getUnixMillis() <= tenant.getMarkUnixMillis()
+                || Collections.binarySearch(told.getIdleEpochsList(), tenant.getEpoch()) < 0) {
+            return tenant;
+        }
+        return tenant.toBuilder()
+                .setMarkUnixMillis(told.getUnixMillis())
+                .setImportedUnixSeconds(ofDefault.getImportedUnixSeconds())
+                .build();
     }
 
     /** Lets a new tenant begin as {@link #AWAITING}. */

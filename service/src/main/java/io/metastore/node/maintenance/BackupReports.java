@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -55,11 +56,14 @@ public final class BackupReports {
         this.nanoTime = nanoTime;
     }
 
-    public CompletionStage<ReportBackupResponse> report(BackupReport report, Caller caller) {
+    /** Keeps a report, and passes on those that it has of other tenants. */
+    public CompletionStage<ReportBackupResponse> report(
+            BackupReport report, Caller caller, BiConsumer<String, BackupReport> tenants) {
         return caller.administering(
                 report,
                 () -> {
                     keep(report);
+                    report.getTenantsMap().forEach(tenants);
                     return CompletableFuture.completedStage(
                             ReportBackupResponse.getDefaultInstance());
                 });
@@ -83,9 +87,10 @@ public final class BackupReports {
         return response.build();
     }
 
-    private synchronized void keep(BackupReport given) {
+    public synchronized void keep(BackupReport given) {
         BackupReport report =
                 given.toBuilder()
+                        .clearTenants()
                         .setUnknownFields(UnknownFieldSet.getDefaultInstance())
                         .setLocation(start(given.getLocation()))
                         .setReadiness(start(given.getReadiness()))

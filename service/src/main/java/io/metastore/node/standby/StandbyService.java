@@ -117,12 +117,16 @@ public final class StandbyService {
                         requireRoom(
                                 status.now().getState(), request, Runtime.getRuntime().maxMemory());
                     }
+                    ImportRequest known =
+                            status.takesTenants()
+                                    ? request
+                                    : request.toBuilder().clearTenants().build();
                     return admission
                             .admit(request.getData().size(), caller.executor())
                             .thenCompose(
                                     admitted ->
                                             propose(
-                                                    Command.newBuilder().setImportPart(request),
+                                                    Command.newBuilder().setImportPart(known),
                                                     caller));
                 });
     }

@@ -10,6 +10,7 @@ import io.metastore.log.LogLine;
 import io.metastore.metrics.Meters;
 import io.metastore.node.runtime.NodeEvents;
 import io.metastore.node.state.Stores;
+import io.metastore.standby.StandbyStore;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
@@ -27,16 +28,19 @@ public final class StandbyStatus {
     private static final int OVERHEAD_BYTES = 64;
 
     private final Stores stores;
+    private final StandbyStore ofDefault;
     private final LongSupplier clusterId;
     private final IntSupplier importBytesMax;
     private final LongSupplier wallMillis;
 
     public StandbyStatus(
             Stores stores,
+            StandbyStore ofDefault,
             LongSupplier clusterId,
             IntSupplier requestBytesMax,
             LongSupplier wallMillis) {
         this.stores = stores;
+        this.ofDefault = ofDefault;
         this.clusterId = clusterId;
         this.importBytesMax =
                 () ->
@@ -77,8 +81,12 @@ public final class StandbyStatus {
         }
     }
 
+    boolean takesTenants() {
+        return stores.level().isAtLeast(Level.LEDGER);
+    }
+
     StandbyStatusResponse completed(StandbyStatusResponse.Builder status) {
-        StandbyState state = status.getState();
+        StandbyState state = StandbyStore.withIdleTime(status.getState(), ofDefault.committed());
         long now = wallMillis.getAsLong();
         if (state.getMode() != Mode.PRIMARY) {
             // A time in the future proves nothing.

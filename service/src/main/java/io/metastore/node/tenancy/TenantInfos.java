@@ -52,7 +52,10 @@ final class TenantInfos {
         if (record.getByHostOnly()) {
             settings.setByHostOnly(true);
         }
-        if (!brief) {
+        if (brief) {
+            info.setChangedIndex(tenant.changedIndex())
+                    .setEpoch(tenant.callers().gate().standby().getEpoch());
+        } else {
             settings.getAuthoritiesBuilder();
             for (TenantAuthority authority : record.getAuthoritiesList()) {
                 X509Certificate certificate = TenantTrust.certificate(authority);

@@ -461,6 +461,8 @@ public final class TenantService {
                                 .latest(caller.executor())
                                 .thenCompose(
                                         point -> {
+                                            ListTenantsResponse.Builder response =
+                                                    listing(request.getBrief());
                                             List<Tenant> all =
                                                     node.tenants().all().stream()
                                                             .sorted(
@@ -470,7 +472,6 @@ public final class TenantService {
                                             if (!request.getBrief() && !all.isEmpty()) {
                                                 return withLoads(all, caller);
                                             }
-                                            ListTenantsResponse.Builder response = listing();
                                             all.forEach(
                                                     tenant ->
                                                             response.addTenants(
@@ -480,9 +481,12 @@ public final class TenantService {
                                         }));
     }
 
-    private ListTenantsResponse.Builder listing() {
+    private ListTenantsResponse.Builder listing(boolean brief) {
         SpaceGuards cluster = node.tenant().guards();
+        TenantHistory history = node.tenants().present().register().history();
         return ListTenantsResponse.newBuilder()
+                .setChangedIndex(node.tenants().changedIndex())
+                .addAllFormerHosts(brief ? List.of() : history.getFormerHostsList())
                 .setQuotaBytes(Math.max(0, cluster.quotaBytes()))
                 .setDefaultBytes(cluster.defaultBytes());
     }
@@ -501,7 +505,7 @@ public final class TenantService {
                 .thenApplyAsync(
                         missing -> {
                             ListTenantsResponse.Builder response =
-                                    listing().addAllMissing(missing).addAllWarnings(trust.chains());
+                                    listing(false).addAllMissing(missing).addAllWarnings(trust.chains());
                             tenants.forEach(
                                     tenant ->
                                             response.addTenants(

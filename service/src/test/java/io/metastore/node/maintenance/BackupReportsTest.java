@@ -49,7 +49,7 @@ final class BackupReportsTest {
     /** Takes a second. */
     private void tell(BackupReports reports, String location, String readiness) {
         var report = BackupReport.newBuilder().setLocation(location).setReadiness(readiness);
-        reports.report(report.build(), ROOT).toCompletableFuture().join();
+        reports.report(report.build(), ROOT, (tenant, own) -> {}).toCompletableFuture().join();
         now = now.plusSeconds(1);
     }
 
