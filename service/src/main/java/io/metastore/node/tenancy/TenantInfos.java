@@ -7,6 +7,7 @@ import io.metastore.command.TenantAuthority;
 import io.metastore.command.TenantRecord;
 import io.metastore.node.Tenant;
 import io.metastore.standby.StandbyStore;
+import io.metastore.tenant.TenantAuthorities;
 import io.metastore.tls.PemFile;
 import java.security.cert.X509Certificate;
 import java.util.Locale;
@@ -58,7 +59,7 @@ final class TenantInfos {
         } else {
             settings.getAuthoritiesBuilder();
             for (TenantAuthority authority : record.getAuthoritiesList()) {
-                X509Certificate certificate = TenantTrust.certificate(authority);
+                X509Certificate certificate = TenantAuthorities.certificate(authority);
                 settings.getAuthoritiesBuilder().addValues(PemFile.text(certificate));
                 info.addAuthorityNames(
                         "%s, until %s"

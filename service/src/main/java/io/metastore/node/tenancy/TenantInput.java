@@ -11,6 +11,7 @@ import io.metastore.command.TenantAuthority;
 import io.metastore.command.TenantChange;
 import io.metastore.command.TenantOutcome.Rejection;
 import io.metastore.command.TenantRecord;
+import io.metastore.tenant.TenantAuthorities;
 import io.metastore.tenant.TenantRules;
 import io.metastore.tenant.TenantRules.Rejected;
 import io.metastore.text.ControlCharacters;
@@ -112,7 +113,7 @@ final class TenantInput {
                         newName(request.getName()),
                         request.getSettings().toBuilder().setCopied(true).build());
         for (TenantAuthority authority : change.getValues().getAuthoritiesList()) {
-            requireApart(List.of(TenantTrust.certificate(authority)), request.getName());
+            requireApart(List.of(TenantAuthorities.certificate(authority)), request.getName());
         }
         for (String host : change.getValues().getHostsList()) {
             if (trust.lacksName(host)) {
@@ -170,7 +171,7 @@ final class TenantInput {
             List<X509Certificate> certificates = certificates(file);
             certificates.forEach(this::requireUsable);
             for (X509Certificate certificate : lowest(certificates)) {
-                TenantAuthority authority = TenantTrust.authority(certificate);
+                TenantAuthority authority = TenantAuthorities.of(certificate);
                 if (!copied
                         && (present == null || !present.getAuthoritiesList().contains(authority))) {
                     requireNew(
@@ -236,7 +237,7 @@ final class TenantInput {
     /** Those above the lowest must not be the cluster's own either. */
     private void requireUsable(X509Certificate certificate) {
         String obstacle =
-                TenantTrust.authority(certificate).getCertificate().size() > CERTIFICATE_BYTES_MAX
+                TenantAuthorities.of(certificate).getCertificate().size() > CERTIFICATE_BYTES_MAX
                         ? "is larger than 16 KiB"
                         : trust.obstacle(certificate);
         if (!obstacle.isEmpty()) {

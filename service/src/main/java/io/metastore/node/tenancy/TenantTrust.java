@@ -3,16 +3,14 @@ package io.metastore.node.tenancy;
 import com.google.protobuf.ByteString;
 import io.metastore.command.TenantAuthority;
 import io.metastore.command.TenantRecord;
-import io.metastore.jdk.Digests;
 import io.metastore.node.Node;
 import io.metastore.tenant.Register;
+import io.metastore.tenant.TenantAuthorities;
 import io.metastore.tenant.TenantChoice;
 import io.metastore.tls.AuthorityIndex;
 import io.metastore.tls.CertificateNames;
 import io.metastore.tls.member.Certificates;
 import io.metastore.tls.member.TenantClients;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.HashMap;
@@ -89,7 +87,7 @@ public final class TenantTrust {
                                 : before.certificates().get(authority.getCertificate());
                 certificates.put(
                         authority.getCertificate(),
-                        parsed == null ? certificate(authority) : parsed);
+                        parsed == null ? TenantAuthorities.certificate(authority) : parsed);
             }
         }
         known =
@@ -123,7 +121,7 @@ public final class TenantTrust {
         }
         Set<ByteString> keys =
                 clients().authorities().nearestTo(chain).stream()
-                        .map(TenantTrust::keyDigest)
+                        .map(TenantAuthorities::keyDigest)
                         .collect(Collectors.toSet());
         return new TenantChoice(keys, keys.isEmpty() && clients.get().trust().isOwnClient(chain));
     }
@@ -240,33 +238,7 @@ public final class TenantTrust {
     }
 
     private static Stream<String> owners(Known now, X509Certificate authority) {
-        return now.register().withAuthority(keyDigest(authority)).stream()
+        return now.register().withAuthority(TenantAuthorities.keyDigest(authority)).stream()
                 .map(TenantRecord::getName);
-    }
-
-    static TenantAuthority authority(X509Certificate certificate) {
-        try {
-            return TenantAuthority.newBuilder()
-                    .setCertificate(ByteString.copyFrom(certificate.getEncoded()))
-                    .setKeyDigest(keyDigest(certificate))
-                    .build();
-        } catch (CertificateException e) {
-            throw new IllegalStateException("a certificate that was read cannot be written", e);
-        }
-    }
-
-    static X509Certificate certificate(TenantAuthority authority) {
-        try {
-            return (X509Certificate)
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificate(authority.getCertificate().newInput());
-        } catch (CertificateException e) {
-            throw new IllegalStateException("the authority of a tenant is damaged", e);
-        }
-    }
-
-    private static ByteString keyDigest(X509Certificate certificate) {
-        return ByteString.copyFrom(
-                Digests.sha256().digest(certificate.getPublicKey().getEncoded()));
     }
 }
