@@ -2,6 +2,7 @@ package io.metastore.backup;
 
 import io.metastore.api.EtcdVersion;
 import io.metastore.api.TenantNames;
+import io.metastore.api.tenant.TenantSettings;
 import io.metastore.bbolt.BoltBucket;
 import io.metastore.bbolt.BoltCursor;
 import io.metastore.bbolt.BoltReader;
@@ -36,6 +37,7 @@ public final class BackupReader implements StateSource {
     private final BoltReader database;
     private final ProgressListener progress;
     private boolean withTenants = true;
+    private TenantSettings settings = TenantSettings.getDefaultInstance();
 
     private BackupReader(Path file, BoltReader database, ProgressListener progress) {
         this.file = file;
@@ -164,16 +166,28 @@ public final class BackupReader implements StateSource {
      * @throws NoSuchElementException if it has no such tenant
      */
     public BackupReader ofTenant(String name) {
-        return name.equals(TenantNames.DEFAULT)
-                ? alone()
-                : new BackupReader(
-                        file,
-                        TenantBuckets.read(database).stream()
-                                .filter(stored -> stored.tenant().getName().equals(name))
-                                .findFirst()
-                                .orElseThrow()
-                                .buckets(),
-                        progress);
+        if (name.equals(TenantNames.DEFAULT)) {
+            return alone();
+        }
+        TenantBuckets.Stored stored =
+                TenantBuckets.read(database).stream()
+                        .filter(each -> each.tenant().getName().equals(name))
+                        .findFirst()
+                        .orElseThrow();
+        if (!stored.hasData()) {
+            close();
+            throw new CorruptBackupException(
+                    "the tenant %s was waiting for its data when the snapshot was saved; use another backup"
+                            .formatted(name));
+        }
+        var own = new BackupReader(file, stored.buckets(), progress);
+        own.settings = TenantLoader.settings(stored.tenant());
+        return own;
+    }
+
+    /** Empty unless it is a tenant of a cluster's backup. */
+    public TenantSettings settings() {
+        return settings;
     }
 
     /** The same as the first copy of a standby. Closing either closes both. */

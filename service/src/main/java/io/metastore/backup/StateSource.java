@@ -11,5 +11,5 @@ public interface StateSource extends AutoCloseable {
     void load(Engine engine, RestoreOptions options);
 
     @Override
-    void close();
+    default void close() {}
 }

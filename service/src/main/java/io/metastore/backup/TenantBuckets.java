@@ -3,6 +3,8 @@ package io.metastore.backup;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.tenant.TenantPlace;
 import io.metastore.bbolt.BoltBucket;
 import io.metastore.bbolt.BoltCursor;
 import io.metastore.bbolt.BoltReader;
@@ -11,17 +13,15 @@ import io.metastore.command.TenantHistory;
 import io.metastore.command.TenantRecord;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
-import io.metastore.engine.TenantBatch;
-import io.metastore.engine.TenantEngine;
 import io.metastore.engine.TenantSnapshot;
-import io.metastore.engine.WriteBatch;
 import io.metastore.jdk.ProgressListener;
-import io.metastore.mvcc.hash.RunningHash;
+import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantRules;
 import io.metastore.tenant.TenantStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -42,11 +42,19 @@ final class TenantBuckets {
     private static final String HISTORY = "tenants";
 
     /** One tenant of a backup. */
-    record Stored(TenantRecord tenant, BoltReader buckets) {}
+    record Stored(TenantRecord tenant, BoltReader buckets) {
+        /** False for one that was saved while it was loading. */
+        boolean hasData() {
+            return buckets.bucket(Buckets.META) != null;
+        }
+    }
 
     private TenantBuckets() {}
 
-    /** Leaves out the copies of restores that are under way. */
+    /**
+     * Leaves out the copies of restores that are under way, and the rows of tenants that are
+     * loading.
+     */
     static void write(Snapshot cluster, BoltRows rows) throws IOException {
         Register register = TenantStore.read(cluster);
         List<TenantRecord> tenants =
@@ -57,8 +65,17 @@ final class TenantBuckets {
         for (TenantRecord tenant : tenants) {
             var folder =
                     new Folder(rows, FOLDER + HexFormat.of().toHexDigits(tenant.getNumber()) + "/");
-            new SnapshotRows(new TenantSnapshot(cluster, tenant.getNumber())).writeTo(folder);
-            write(folder, RECORD, tenant);
+            var own = new TenantSnapshot(cluster, tenant.getNumber());
+            Mode mode = StandbyStore.read(own).getMode();
+            if (mode != Mode.LOADING) {
+                new SnapshotRows(own).writeTo(folder);
+            }
+            // The file has no modes, and only the promotion makes it more than a copy.
+            boolean copy = tenant.getPlace() == TenantPlace.ARRIVING && mode != Mode.PRIMARY;
+            write(
+                    folder,
+                    RECORD,
+                    copy ? tenant.toBuilder().setPlace(TenantPlace.COPYING).build() : tenant);
         }
         if (register.isUsed()) {
             write(rows, HISTORY, register.history());
@@ -106,36 +123,35 @@ final class TenantBuckets {
         }
     }
 
-    /** Loads all tenants, and raises the revision of each as that of "default". */
+    /**
+     * Loads all tenants, and raises the revision of each as that of "default". The copy of a move
+     * leaves only its host names.
+     */
     static void load(
             BoltReader database, Engine engine, long bumpRevision, ProgressListener progress) {
-        var register = new TenantStore(engine);
-        for (Stored stored : read(database)) {
-            int number = stored.tenant().getNumber();
-            try (WriteBatch batch = engine.begin()) {
-                register.put(batch, stored.tenant());
-                var rows = new TenantBatch(batch, number);
-                RunningHash.begin(rows);
-                rows.end();
-                batch.commit();
-            }
-            var own = new TenantEngine(engine, number, () -> {});
-            new BackupLoader(
-                            own,
-                            (what, bytes, total) ->
-                                    progress.at(
-                                            "tenant %s, %s"
-                                                    .formatted(stored.tenant().getName(), what),
-                                            bytes,
-                                            total))
-                    .load(stored.buckets(), BackupMeta.of(stored.buckets()).compaction());
-            RevisionBump.apply(own, bumpRevision);
-        }
+        var loader = new TenantLoader(engine);
+        List<String> formerHosts = new ArrayList<>();
         if (database.bucket(HISTORY) != null) {
-            try (WriteBatch batch = engine.begin()) {
-                TenantStore.restore(batch, read(database, HISTORY, TenantHistory.parser()));
-                batch.commit();
+            formerHosts.addAll(
+                    read(database, HISTORY, TenantHistory.parser()).getFormerHostsList());
+        }
+        for (Stored stored : read(database)) {
+            if (stored.tenant().getPlace() == TenantPlace.COPYING) {
+                formerHosts.addAll(stored.tenant().getHostsList());
+            } else {
+                loader.add(
+                        stored.tenant(),
+                        stored.hasData() ? own -> load(stored, own, bumpRevision, progress) : null);
             }
         }
+        loader.end(formerHosts);
+    }
+
+    private static void load(
+            Stored stored, Engine own, long bumpRevision, ProgressListener progress) {
+        String label = "tenant %s, ".formatted(stored.tenant().getName());
+        new BackupLoader(own, (what, bytes, total) -> progress.at(label + what, bytes, total))
+                .load(stored.buckets(), BackupMeta.of(stored.buckets()).compaction());
+        RevisionBump.apply(own, bumpRevision);
     }
 }

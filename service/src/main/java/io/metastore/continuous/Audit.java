@@ -1,15 +1,19 @@
 package io.metastore.continuous;
 
+import com.google.common.hash.Hashing;
 import io.metastore.feed.Base;
 import io.metastore.feed.SegmentHeader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Finds out whether the files that the newest point needs are whole. It reads each of them once,
@@ -18,8 +22,11 @@ import java.util.function.Supplier;
 public final class Audit {
     private final Location location;
 
-    /** The stamps with which files were read and found good. */
-    private final Map<String, String> good = new HashMap<>();
+    /**
+     * The files that were read and found good. Hashes take a quarter of the room of names and
+     * stamps.
+     */
+    private final Set<Long> good = new HashSet<>();
 
     public Audit(Location location) {
         this.location = location;
@@ -39,7 +46,10 @@ public final class Audit {
         Base base = newest.getBase();
         try {
             Map<String, String> listed = checkSegments(newest, responded);
-            good.keySet().retainAll(listed.keySet());
+            good.retainAll(
+                    listed.keySet().stream()
+                            .map(name -> hash(name, listed))
+                            .collect(Collectors.toSet()));
             if (listed.containsKey(base.getName()) && isNew(base.getName(), listed)) {
                 location.copy(
                         base,
@@ -95,15 +105,20 @@ public final class Audit {
     }
 
     private boolean isNew(String name, Map<String, String> listed) {
-        return !listed.containsKey(name) || !listed.get(name).equals(good.get(name));
+        return !listed.containsKey(name) || !good.contains(hash(name, listed));
+    }
+
+    private static long hash(String name, Map<String, String> listed) {
+        return Hashing.farmHashFingerprint64()
+                .hashUnencodedChars(name + " " + listed.get(name))
+                .asLong();
     }
 
     private void keep(String name, Map<String, String> listed) {
-        String stamp = listed.get(name);
-        if (stamp == null) {
+        if (!listed.containsKey(name)) {
             throw new LocationException(
                     location.shelf().show(name) + " exists, but the list of the location lacks it");
         }
-        good.put(name, stamp);
+        good.add(hash(name, listed));
     }
 }

@@ -84,6 +84,11 @@ public record BucketShelf(String url, ObjectStore store) implements Shelf {
     }
 
     @Override
+    public Shelf inside(String folder) {
+        return new BucketShelf(url + folder + "/", store);
+    }
+
+    @Override
     public String show(String name) {
         return url + name;
     }

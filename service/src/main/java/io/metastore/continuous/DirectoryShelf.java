@@ -154,6 +154,11 @@ public record DirectoryShelf(Path directory) implements Shelf {
     }
 
     @Override
+    public Shelf inside(String folder) {
+        return new DirectoryShelf(directory.resolve(folder));
+    }
+
+    @Override
     public String show(String name) {
         return directory.resolve(name).toString();
     }

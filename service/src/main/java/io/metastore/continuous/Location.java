@@ -44,7 +44,7 @@ public final class Location {
     static final String SEGMENTS = "segments";
     static final String BASES = "bases";
     static final String OLDEST = "oldest";
-    private static final String FORMATS = "formats";
+    static final String FORMATS = "formats";
     static final String MISSING = "is missing";
     static final String CHANGED = "is truncated or was changed";
     private static final String PART = ".part";
@@ -61,6 +61,9 @@ public final class Location {
     private final String id;
     private final byte[] format;
 
+    /** Where the location of its cluster is, if it is that of a tenant. */
+    private @Nullable Shelf cluster;
+
     private Location(Shelf shelf, @Nullable BackupKey key, String id, byte[] format) {
         this.shelf = shelf;
         this.key = key;
@@ -71,6 +74,32 @@ public final class Location {
     /** Whether there is a location, even one that has lost its oldest file. */
     public static boolean isAt(Shelf shelf) throws IOException {
         return shelf.exists(FORMAT) || !numbered(shelf, SEGMENTS).isEmpty();
+    }
+
+    /** Opens the location of a tenant for reading, in that of its cluster. */
+    public static Location ofTenant(Shelf cluster, @Nullable BackupKey key, String name)
+            throws IOException {
+        Location own = open(TenantLocations.of(cluster, name), key);
+        own.cluster = cluster;
+        return own;
+    }
+
+    public Location ofTenant(String name) throws IOException {
+        return ofTenant(shelf, key, name);
+    }
+
+    /** Like {@link #create}, for a tenant of this cluster. */
+    public Location createTenant(String name) throws IOException {
+        return create(TenantLocations.of(shelf, name), key);
+    }
+
+    public boolean isOfTenant() {
+        return cluster != null;
+    }
+
+    /** Null unless it is the location of a tenant. */
+    public @Nullable Catalog cluster() throws IOException {
+        return cluster == null ? null : Catalog.read(open(cluster, key));
     }
 
     /** Opens a location for reading. The caller closes the shelf. */
@@ -372,6 +401,7 @@ public final class Location {
         for (String folder : List.of(BASES, SEGMENTS, FORMATS, OLDEST)) {
             delete(folder, older);
         }
+        TenantLocations.expire(shelf, base.getFirstSegment());
     }
 
     private void delete(String folder, Predicate<String> which) throws IOException {

@@ -41,6 +41,37 @@ public final class PointSearch {
         return RestorePoint.endOf(last);
     }
 
+    /**
+     * The last mark of a tenant up to a time, however long before that it is.
+     *
+     * @param clusterId that of the tenant; 0 for any
+     * @param millis {@link Long#MAX_VALUE} for its newest point
+     */
+    static RestorePoint upTo(Catalog catalog, long clusterId, long millis) throws IOException {
+        var search = new PointSearch(catalog, 0);
+        int best = -1;
+        long bestMillis = 0;
+        for (int i = 0; i < search.chapters.size(); i++) {
+            SegmentHeader chapter = search.chapters.get(i);
+            long reached =
+                    millis == Long.MAX_VALUE
+                            ? i
+                            : Math.min(millis, chapter.getLastMark().getTimeMillis());
+            if ((clusterId == 0 || chapter.getPosition().getClusterId() == clusterId)
+                    && chapter.getFirstMark().getTimeMillis() <= millis
+                    && reached >= bestMillis) {
+                best = i;
+                bestMillis = reached;
+            }
+        }
+        if (best < 0 || (!search.covers(best, millis) && search.damageAfter(best) != null)) {
+            throw search.failure(best, "it has no base of that time");
+        }
+        return millis == Long.MAX_VALUE
+                ? RestorePoint.endOf(search.chapters.get(best))
+                : search.lastMark(best, millis);
+    }
+
     /** A revision, from the oldest chapter that has it. */
     public RestorePoint at(long revision) throws IOException {
         SegmentHeader found = null;
@@ -103,6 +134,15 @@ public final class PointSearch {
                     found.add(lastMark(i, millis));
                 }
             }
+        }
+        if (found.isEmpty()
+                && before >= 0
+                && millis
+                                - Rolls.idleUntil(
+                                        chapters.get(before),
+                                        Rolls.of(catalog.location().cluster(), time))
+                        <= Rolls.AGE_MILLIS_MAX) {
+            return RestorePoint.endOf(chapters.get(before));
         }
         if (found.isEmpty()) {
             throw failure(before, RestorePoint.show(time) + " is not in the backup");

@@ -288,11 +288,6 @@ public final class Replay implements StateSource {
         }
     }
 
-    @Override
-    public void close() {
-        // The caller deletes the room.
-    }
-
     /** Writes in batches, and compacts as the cluster did, so that the state has the same size. */
     private final class Batches implements AutoCloseable {
         private final Engine engine;

@@ -87,12 +87,7 @@ public final class SegmentWriter {
             throws IOException {
         usersUntil(usersUntilMillis);
         Changes step = changes.getTimeMillis() == 0 ? changes : mark(changes);
-        if (body == null) {
-            body = new BufferedOutputStream(new FastGzip(compressed), BUFFER_BYTES);
-        }
-        step.writeDelimitedTo(body);
-        bodyBytes += step.getSerializedSize();
-        partial = step.getPartial();
+        write(step);
         if (access.getRevision() != 0) {
             header.setAccess(access);
         }
@@ -108,6 +103,32 @@ public final class SegmentWriter {
         } else if (bodyBytes >= SEGMENT_BYTES && !partial) {
             seal();
         }
+    }
+
+    private void write(Changes step) throws IOException {
+        if (body == null) {
+            body = new BufferedOutputStream(new FastGzip(compressed), BUFFER_BYTES);
+        }
+        step.writeDelimitedTo(body);
+        bodyBytes += step.getSerializedSize();
+        partial = step.getPartial();
+    }
+
+    /**
+     * Repeats the last mark with a later time, up to which nothing has happened. That is no gap.
+     */
+    public void addIdle(Changes mark) throws IOException {
+        if (header.hasFirstMark()
+                && mark.getTimeMillis() > header.getLastMark().getTimeMillis()
+                && mark.getRevision() == header.getPosition().getRevision()) {
+            write(mark);
+            header.getLastMarkBuilder().setTimeMillis(mark.getTimeMillis());
+        }
+    }
+
+    /** Whether all that was added is in finished segments. */
+    public boolean isSealed() {
+        return body == null;
     }
 
     /** What follows has the users of that time; for 0, those of the cluster. Between revisions. */

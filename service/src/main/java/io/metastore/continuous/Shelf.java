@@ -40,6 +40,9 @@ public interface Shelf extends AutoCloseable {
     /** Deletes a file, if it exists. */
     void delete(String name) throws IOException;
 
+    /** The files of a folder. It lasts as long as this one, and must not be closed. */
+    Shelf inside(String folder);
+
     /** The full name of a file, for users. */
     String show(String name);
 

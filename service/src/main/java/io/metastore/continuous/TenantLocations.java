@@ -1,10 +1,15 @@
 package io.metastore.continuous;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** The continuous backups of tenants, each in a folder of the location of their cluster. */
 public final class TenantLocations {
@@ -14,6 +19,11 @@ public final class TenantLocations {
     private static final String NAMES = "tenant-names";
 
     private static final String FOLDER = "tenants";
+
+    /**
+     * Between the name of a removed tenant and the last segment of its cluster that may have it.
+     */
+    private static final String UNTIL = "+until+";
 
     /** What the agent of the cluster has last known of a tenant. The first that is noted counts. */
     public enum State {
@@ -35,18 +45,38 @@ public final class TenantLocations {
         return cluster.replaceFirst("/+$", "") + "/" + FOLDER + "/" + tenant;
     }
 
+    static Shelf of(Shelf cluster, String tenant) {
+        return cluster.inside(FOLDER + "/" + tenant);
+    }
+
     /** Whether the backup of a tenant has begun. */
     public static boolean has(Shelf cluster, String tenant) throws IOException {
         return cluster.exists(FOLDER + "/" + tenant + "/" + Location.FORMAT);
     }
 
     /** Notes the tenants that a cluster has now. All others count as removed. */
-    public static void note(Shelf cluster, Set<String> present, State state) throws IOException {
+    public static void note(Location location, Set<String> present, State state)
+            throws IOException {
+        Shelf cluster = location.shelf();
         Set<String> files = files(cluster);
+        Map<String, String> ends = ends(files);
+        long lastSegment = 0;
         Set<String> names = new HashSet<>(parse(files).keySet());
         names.addAll(present);
         for (String name : names) {
             State now = present.contains(name) ? state : State.REMOVED;
+            if (now != State.REMOVED && ends.containsKey(name)) {
+                cluster.delete(NAMES + "/" + name + UNTIL + ends.get(name));
+            } else if (now == State.REMOVED && !ends.containsKey(name)) {
+                lastSegment =
+                        lastSegment > 0
+                                ? lastSegment
+                                : Arrays.stream(location.segmentNumbers()).max().orElse(0) + 1;
+                var unused =
+                        cluster.create(
+                                NAMES + "/" + name + UNTIL + Location.digits(lastSegment),
+                                new byte[0]);
+            }
             if (!files.contains(name + now.suffix)) {
                 var unused = cluster.create(NAMES + "/" + name + now.suffix, new byte[0]);
             }
@@ -54,6 +84,40 @@ public final class TenantLocations {
                 if (other != now && files.contains(name + other.suffix)) {
                     cluster.delete(NAMES + "/" + name + other.suffix);
                 }
+            }
+        }
+    }
+
+    private static Map<String, String> ends(Set<String> files) {
+        Map<String, String> ends = new TreeMap<>();
+        files.stream()
+                .map(file -> file.split(Pattern.quote(UNTIL), 2))
+                .filter(parts -> parts.length == 2 && parts[1].matches("\\d{12}"))
+                .forEach(parts -> ends.put(parts[0], parts[1]));
+        return ends;
+    }
+
+    /** Deletes the backups of the tenants that were removed before a segment of their cluster. */
+    static void expire(Shelf cluster, long oldestSegment) throws IOException {
+        for (Map.Entry<String, String> end : ends(files(cluster)).entrySet()) {
+            if (Location.number(end.getValue()) < oldestSegment) {
+                Shelf own = of(cluster, end.getKey());
+                List<String> files = new ArrayList<>(List.of(Location.FORMAT));
+                for (String folder :
+                        List.of(
+                                Location.SEGMENTS,
+                                Location.BASES,
+                                Location.OLDEST,
+                                Location.FORMATS)) {
+                    own.list(folder, name -> files.add(folder + "/" + name));
+                    files.add(folder);
+                }
+                for (String file : files) {
+                    own.delete(file);
+                }
+                cluster.delete(FOLDER + "/" + end.getKey());
+                cluster.delete(NAMES + "/" + end.getKey() + State.REMOVED.suffix);
+                cluster.delete(NAMES + "/" + end.getKey() + UNTIL + end.getValue());
             }
         }
     }

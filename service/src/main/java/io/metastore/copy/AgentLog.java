@@ -28,6 +28,11 @@ public final class AgentLog {
         this.loggedSinceMillis = host.steadyMillis();
     }
 
+    /** The log of the work for one tenant. */
+    AgentLog ofTenant(String name) {
+        return new AgentLog(host, line -> lines.accept(line + " tenant=" + name));
+    }
+
     public void log(String message) {
         Instant now = Instant.ofEpochSecond(host.wallMillis() / 1000);
         lines.accept(now + " " + ControlCharacters.escaped(message));

@@ -1,232 +1,356 @@
 package io.metastore.copy;
 
+import com.google.common.collect.Maps;
 import io.metastore.api.TenantNames;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
+import io.metastore.feed.TenantRoll;
+import io.metastore.text.ControlCharacters;
 import java.io.IOException;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does for each tenant of a cluster what an agent does for "default", and keeps up as tenants come
- * and go. The agent is ready only while all are. Any thread.
+ * Does for each tenant of a cluster what an agent or a follower does for "default", with a few
+ * threads. It lists the tenants every second, and visits those that have changed. The process is
+ * ready only while all are. Any thread.
  */
 public final class EachTenant implements Health, AutoCloseable {
-    private static final long LIST_MILLIS = 5000;
-    private static final long SOON_MILLIS = 500;
+    private static final long ROUND_MILLIS = 1000;
+
+    /** Rounds begin this long before a whole second, so that their marks stand for that second. */
+    private static final long LEAD_MILLIS = 300;
+
+    private static final long RETRY_MILLIS = 2000;
 
     /** A tenant that was added so long ago must not go unnoticed. */
-    private static final long UNLISTED_MILLIS_MAX = 60_000;
+    private static final long UNLISTED_MILLIS_MAX = 20_000;
 
-    /** By default, a member sends two at once for all tenants. A refusal doubles a feed's pause. */
-    private static final int SNAPSHOTS_MAX = 1;
+    private static final int WORKERS = 16;
 
-    /** The work for one tenant. */
-    public interface Job {
+    /** So many of the workers may be busy with long visits. */
+    private static final int LONG_VISITS_MAX = 4;
+
+    /** The work for one tenant. It has no thread between visits, and is used by one at a time. */
+    public interface Job extends AutoCloseable {
+        /** Any thread. */
         Health status();
 
-        /** Where it takes its snapshots. */
-        Site source();
+        /**
+         * Returns whether the copy has all that the tenant has.
+         *
+         * @param changed whether the tenant may have something new; otherwise, what has been read
+         *     must not wait
+         * @param mayTakeLong whether there is time for snapshots and the like
+         */
+        boolean visit(TenantInfo tenant, boolean changed, boolean mayTakeLong) throws IOException;
+
+        boolean hasLongWork();
+
+        /** The tenant had not changed at this time. Returns false to be visited all the same. */
+        boolean idle(long wallMillis);
+
+        @Override
+        void close();
+    }
+
+    /** The work for all tenants. */
+    public interface Work {
+        /** Learns of each list. Returns false if the tenants are not to be visited now. */
+        boolean listed(TenantRoll roll) throws IOException;
 
         /**
-         * Runs on a thread of its own. If it returns, the work is done for good; if it fails, it
-         * begins again.
+         * @param tenant where it is read
          */
-        void run() throws IOException;
+        Job begin(String name, Site tenant, AgentLog log);
+    }
 
-        /** The tenant has this description now. */
-        default void seen(TenantInfo tenant) {}
+    /** Guarded by the enclosing object. */
+    private static final class Slot {
+        final Job job;
+        final AgentLog log;
+        TenantInfo listed = TenantInfo.getDefaultInstance();
 
-        /** Asks it to finish what it has. Returns false if it can only be cancelled. */
-        default boolean drain() {
-            return false;
+        /** What was listed before the last visit, if that has copied everything. */
+        @Nullable TenantInfo copied;
+
+        String failure = "";
+        long retryMillis = Long.MIN_VALUE;
+        boolean busy;
+
+        Slot(Job job, AgentLog log) {
+            this.job = job;
+            this.log = log;
         }
     }
 
-    /** Learns which tenants there are, whenever that changes. If it fails, it is told again. */
-    @FunctionalInterface
-    public interface Listener {
-        void tenantsAre(Set<String> names) throws IOException;
-    }
-
-    private record Running(Job job, CompletableFuture<?> thread) {}
+    private record Visit(Slot slot, TenantInfo tenant, boolean changed, boolean mayTakeLong) {}
 
     private final Site cluster;
     private final Host host;
     private final Health own;
     private final AgentLog log;
     private final String metricPrefix;
-    private final Semaphore snapshots = new Semaphore(SNAPSHOTS_MAX, true);
-    private final Map<String, Running> jobs = new ConcurrentSkipListMap<>();
-    private volatile @Nullable CompletableFuture<?> thread;
+    private final Signal signal;
+    private final List<CompletableFuture<?>> threads = new CopyOnWriteArrayList<>();
+    private final Map<String, Slot> slots = new TreeMap<>();
+    private final Set<Slot> due = new LinkedHashSet<>();
+    private final Set<Slot> dueLong = new LinkedHashSet<>();
+    private int longVisits;
+
+    /** Whether the cluster is away, or this process stops. */
+    private boolean flushing;
+
+    private ListTenantsResponse settings = ListTenantsResponse.getDefaultInstance();
+    private volatile @Nullable TenantRoll roll;
     private volatile long listedMillis;
-    private volatile boolean listed;
-    private Listener listener = names -> {};
-    private @Nullable Set<String> told;
+    private volatile boolean visiting;
 
     /**
      * @param own the status of the work for "default"
      */
     public EachTenant(Site cluster, Health own, AgentLog log, String metricPrefix) {
-        this.cluster = cluster.another();
+        this.cluster = cluster.sharing();
         this.host = cluster.host();
         this.own = own;
         this.log = log;
         this.metricPrefix = metricPrefix;
-    }
-
-    /** Call it before {@link #start} or {@link #warn}. */
-    public void tell(Listener listener) {
-        this.listener = listener;
+        this.signal = new Signal(host);
     }
 
     /**
-     * Starts a job for each tenant.
-     *
-     * @param brief whether the jobs need no certificates
+     * The tenants whose data is in the cluster, with their settings; null until they have been
+     * listed.
      */
-    public void start(boolean brief, Function<TenantInfo, Job> creation) {
-        watch(brief, tenants -> follow(tenants, creation));
+    public @Nullable TenantRoll roll() {
+        return roll;
     }
 
-    /** Starts no job, and says so once there are tenants. */
-    public void warn(String consequence) {
-        var warned = new AtomicBoolean();
-        listed = true;
-        watch(
-                true,
-                tenants -> {
-                    if (!tenants.isEmpty() && !warned.getAndSet(true)) {
-                        log.log(
-                                "warning: the cluster has tenants besides default, and %s: %s"
-                                        .formatted(consequence, TenantNames.some(names(tenants))));
-                    }
-                });
+    public void start(Work work) {
+        threads.add(host.start("tenants", () -> listOften(work)));
     }
 
-    private void watch(boolean brief, Consumer<List<TenantInfo>> receiver) {
-        thread =
-                host.start(
-                        "tenants",
-                        () -> {
-                            try (cluster) {
-                                while (true) {
-                                    list(brief, receiver);
-                                    host.sleep(listed ? LIST_MILLIS : SOON_MILLIS);
-                                }
-                            }
-                        });
-    }
-
-    private void list(boolean brief, Consumer<List<TenantInfo>> receiver) {
-        try {
-            List<TenantInfo> tenants = cluster.tenants(brief);
-            receiver.accept(tenants);
-            Set<String> names = names(tenants);
-            if (!names.equals(told)) {
-                listener.tenantsAre(names);
-                told = names;
+    private boolean listOften(Work work) {
+        while (true) {
+            try {
+                round(work);
+            } catch (IOException | RuntimeException e) {
+                // The next to respond may be another cluster.
+                settings = settings.toBuilder().setChangedIndex(-1).build();
+                flush();
+                // Otherwise, the work for "default" logs all that matters.
+                if (own.isReady() || e instanceof CancellationException) {
+                    log.failed("keep track of the tenants", e);
+                }
             }
-            listedMillis = host.steadyMillis();
-            listed = true;
-        } catch (CancellationException stopped) {
-            throw stopped;
-        } catch (IOException | RuntimeException e) {
-            // Otherwise, the work for "default" logs all that matters.
-            if (own.isReady() && (told == null || !told.isEmpty() || !jobs.isEmpty())) {
-                log.failed("keep track of the tenants", e);
-            }
+            host.sleep(ROUND_MILLIS - Math.floorMod(host.wallMillis() + LEAD_MILLIS, ROUND_MILLIS));
         }
     }
 
-    private static Set<String> names(List<TenantInfo> tenants) {
-        return tenants.stream()
-                .map(TenantInfo::getName)
-                .collect(Collectors.toCollection(TreeSet::new));
+    private void round(Work work) throws IOException {
+        TenantRoll now = list();
+        roll = now;
+        visiting = work.listed(now);
+        if (visiting) {
+            plan(now, work);
+        }
+        listedMillis = host.steadyMillis();
+        while (threads.size() <= Math.min(WORKERS, visiting ? 2 * now.getTenantsCount() : 0)) {
+            threads.add(host.start("tenant", this::visitOften));
+        }
+        signal.raise();
     }
 
-    private void follow(List<TenantInfo> tenants, Function<TenantInfo, Job> creation) {
-        Set<String> gone = new HashSet<>(jobs.keySet());
-        for (TenantInfo tenant : tenants) {
-            String name = tenant.getName();
-            gone.remove(name);
-            Running running = jobs.get(name);
-            if (running == null || running.thread().isCompletedExceptionally()) {
-                Job job = creation.apply(tenant);
-                job.source().takeTurns(snapshots);
-                jobs.put(name, new Running(job, host.start("tenant", () -> run(name, job))));
-            } else if (!running.thread().isDone()) {
-                running.job().seen(tenant);
+    private TenantRoll list() {
+        var now = TenantRoll.newBuilder().setListedMillis(host.wallMillis());
+        ListTenantsResponse brief = cluster.repeat(this::listCurrent);
+        if (brief.getChangedIndex() != settings.getChangedIndex()
+                || (brief.getChangedIndex() == 0 && brief.getTenantsCount() > 0)) {
+            settings =
+                    cluster.listing(false).toBuilder()
+                            .setChangedIndex(brief.getChangedIndex())
+                            .build();
+        }
+        Map<String, TenantInfo> briefs =
+                Maps.uniqueIndex(brief.getTenantsList(), TenantInfo::getName);
+        now.getFormerHostsBuilder().addAllValues(settings.getFormerHostsList());
+        for (TenantInfo whole : settings.getTenantsList()) {
+            TenantInfo tenant = briefs.getOrDefault(whole.getName(), whole);
+            if (Site.isResident(tenant)) {
+                now.addTenants(tenant.toBuilder().setSettings(whole.getSettings()));
+            } else {
+                now.getFormerHostsBuilder()
+                        .addAllValues(whole.getSettings().getHosts().getValuesList());
             }
         }
-        for (String name : gone) {
-            Objects.requireNonNull(jobs.remove(name)).thread().cancel(true);
+        return now.build();
+    }
+
+    /** A member without a leader lists what it last knew, so a read has to succeed there first. */
+    private ListTenantsResponse listCurrent() {
+        if (settings.getTenantsCount() > 0) {
+            var unused = cluster.acceptingStandby().ask(KVGrpc.getRangeMethod(), Site.CURRENT);
+        }
+        return cluster.askTenants(true);
+    }
+
+    private synchronized void plan(TenantRoll now, Work work) {
+        flushing = false;
+        Set<String> gone = new TreeSet<>(slots.keySet());
+        for (TenantInfo tenant : now.getTenantsList()) {
+            gone.remove(tenant.getName());
+            Slot slot = slots.computeIfAbsent(tenant.getName(), name -> begin(name, work));
+            slot.listed = tenant;
+            if (slot.busy || host.steadyMillis() < slot.retryMillis) {
+                continue;
+            }
+            // An older member does not tell whether leases, users or indexes have changed.
+            if (tenant.getChangedIndex() == 0
+                    || !tenant.equals(slot.copied)
+                    || !slot.job.idle(now.getListedMillis())) {
+                slot.copied = null;
+                due.add(slot);
+            } else if (slot.job.hasLongWork()) {
+                dueLong.add(slot);
+            }
+        }
+        gone.forEach(this::end);
+    }
+
+    private synchronized void flush() {
+        flushing = true;
+        slots.values().stream().filter(slot -> visiting && slot.copied == null).forEach(due::add);
+        signal.raise();
+    }
+
+    private Slot begin(String name, Work work) {
+        AgentLog named = log.ofTenant(name);
+        return new Slot(work.begin(name, cluster.inTenant(name), named), named);
+    }
+
+    private void end(String name) {
+        Slot slot = Objects.requireNonNull(slots.get(name));
+        if (!slot.busy) {
+            slots.remove(name);
+            due.remove(slot);
+            dueLong.remove(slot);
+            slot.job.close();
             log.log(
                     "the tenant %s has been removed or has moved; what was copied of it stays"
                             .formatted(name));
         }
     }
 
-    private boolean run(String name, Job job) throws IOException {
+    private boolean visitOften() {
+        while (true) {
+            var unused = signal.await(this::hasVisit, Host.FOREVER);
+            Visit visit = nextVisit();
+            if (visit != null) {
+                carryOut(visit);
+            }
+        }
+    }
+
+    private synchronized boolean hasVisit() {
+        return !due.isEmpty() || (!dueLong.isEmpty() && longVisits < LONG_VISITS_MAX);
+    }
+
+    private synchronized @Nullable Visit nextVisit() {
+        if (!hasVisit()) {
+            return null;
+        }
+        boolean mayTakeLong = !dueLong.isEmpty() && longVisits < LONG_VISITS_MAX;
+        Slot slot = (mayTakeLong ? dueLong : due).iterator().next();
+        due.remove(slot);
+        if (mayTakeLong) {
+            dueLong.remove(slot);
+        }
+        if (slot.busy) {
+            return null;
+        }
+        slot.busy = true;
+        longVisits += mayTakeLong ? 1 : 0;
+        return new Visit(
+                slot, slot.listed, !flushing && !slot.listed.equals(slot.copied), mayTakeLong);
+    }
+
+    private void carryOut(Visit visit) {
+        boolean complete = false;
+        String failure = "";
         try {
-            job.run();
-            return true;
+            complete = visit.slot().job.visit(visit.tenant(), visit.changed(), visit.mayTakeLong());
         } catch (IOException | RuntimeException e) {
-            log.failed("go on with the tenant " + name, e);
-            throw e;
+            visit.slot().log.failed("go on with the tenant " + visit.tenant().getName(), e);
+            failure = AgentLog.reason(e);
+        }
+        finish(visit, complete, failure);
+        signal.raise();
+    }
+
+    private synchronized void finish(Visit visit, boolean complete, String failure) {
+        Slot slot = visit.slot();
+        slot.busy = false;
+        longVisits -= visit.mayTakeLong() ? 1 : 0;
+        slot.copied =
+                complete && (visit.changed() || visit.tenant().equals(slot.copied))
+                        ? visit.tenant()
+                        : null;
+        slot.failure = failure;
+        if (!failure.isEmpty()) {
+            slot.retryMillis = host.steadyMillis() + RETRY_MILLIS;
+        } else if (!visit.mayTakeLong() && slot.job.hasLongWork()) {
+            dueLong.add(slot);
         }
     }
 
-    /** Returns when the work for each tenant is done for good. */
-    public void awaitAll() {
-        if (!jobs.values().stream().allMatch(EachTenant::isDone)) {
-            log.log("going on for the other tenants");
-        }
-        while (!jobs.values().stream().allMatch(EachTenant::isDone)) {
-            host.sleep(SOON_MILLIS);
-        }
+    /** The tenants that are not ready, each with the reason. */
+    public synchronized SortedMap<String, String> behind() {
+        SortedMap<String, String> behind = new TreeMap<>();
+        slots.forEach(
+                (name, slot) -> {
+                    if (visiting && !slot.job.status().isReady()) {
+                        behind.put(
+                                name,
+                                slot.failure.isEmpty()
+                                        ? slot.job.status().readiness().strip()
+                                        : slot.failure);
+                    }
+                });
+        return behind;
     }
 
-    private static boolean isDone(Running running) {
-        return running.thread().isDone() && !running.thread().isCompletedExceptionally();
-    }
-
-    private List<String> behind() {
-        return jobs.entrySet().stream()
-                .filter(
-                        one ->
-                                one.getValue().thread().isDone()
-                                        ? !isDone(one.getValue())
-                                        : !one.getValue().job().status().isReady())
-                .map(Map.Entry::getKey)
-                .toList();
+    /** The jobs by their tenants, unless another process does the work. */
+    public synchronized Map<String, Job> jobs() {
+        return visiting ? new TreeMap<>(Maps.transformValues(slots, slot -> slot.job)) : Map.of();
     }
 
     private String obstacle() {
-        List<String> behind = behind();
+        SortedMap<String, String> behind = behind();
         if (!behind.isEmpty()) {
-            return "behind: %d of %d tenants are not ready: %s\n"
-                    .formatted(behind.size(), jobs.size(), TenantNames.some(behind));
+            return "behind: %d of %d tenants are not ready: %s; %s: %s\n"
+                    .formatted(
+                            behind.size(),
+                            jobs().size(),
+                            TenantNames.some(behind.keySet()),
+                            behind.firstKey(),
+                            ControlCharacters.escaped(behind.getOrDefault(behind.firstKey(), "")));
         }
         boolean unknown =
-                thread != null
-                        && (!listed
-                                || (!jobs.isEmpty()
-                                        && host.steadyMillis() - listedMillis
-                                                > UNLISTED_MILLIS_MAX));
+                !threads.isEmpty()
+                        && (listedMillis == 0
+                                || host.steadyMillis() - listedMillis > UNLISTED_MILLIS_MAX
+                                || threads.stream().anyMatch(CompletableFuture::isDone));
         return unknown ? "behind: the tenants cannot be listed\n" : "";
     }
 
@@ -246,7 +370,7 @@ public final class EachTenant implements Health, AutoCloseable {
         return own.metrics(isReady())
                 + Health.metric(
                         metricPrefix + "tenants",
-                        jobs.size(),
+                        jobs().size(),
                         "Tenants besides default that it copies.")
                 + Health.metric(
                         metricPrefix + "tenants_behind",
@@ -254,28 +378,22 @@ public final class EachTenant implements Health, AutoCloseable {
                         "Those of them that are not ready.");
     }
 
-    /** Lets the jobs finish what they have, without waiting for that. */
-    public void drain() {
-        Optional.ofNullable(thread).ifPresent(listing -> listing.cancel(true));
-        jobs.values().stream()
-                .filter(running -> !running.job().drain())
-                .forEach(running -> running.thread().cancel(true));
+    private synchronized boolean isQuiet() {
+        return due.isEmpty()
+                && slots.values().stream().filter(slot -> slot.busy).count() == longVisits;
     }
 
-    /** Waits for the jobs that drain. */
-    public void awaitDrained(long millisMax) {
-        var unused =
-                host.await(
-                        CompletableFuture.allOf(
-                                jobs.values().stream()
-                                        .map(Running::thread)
-                                        .toArray(CompletableFuture[]::new)),
-                        millisMax);
+    /** Ends the rounds, and visits each tenant once more that may have something left. */
+    public void drain(long millisMax) {
+        threads.stream().limit(1).forEach(listing -> listing.cancel(true));
+        var unused = signal.await(this::isQuiet, millisMax / 2);
+        flush();
+        unused = signal.await(this::isQuiet, millisMax / 2);
     }
 
     @Override
     public void close() {
-        drain();
-        jobs.values().forEach(running -> running.thread().cancel(true));
+        threads.forEach(thread -> thread.cancel(true));
+        cluster.close();
     }
 }

@@ -11,6 +11,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.metastore.api.EtcdError;
 import io.metastore.api.OwnHeaders;
+import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantNames;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.ChangeModeRequest;
@@ -30,16 +31,13 @@ import io.metastore.api.raftkv.RaftKVServiceGrpc;
 import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
-import io.metastore.api.tenant.TenantPlace;
 import io.metastore.api.tenant.TenantsGrpc;
 import io.metastore.client.grpc.Dialer;
 import io.metastore.client.grpc.Failover;
 import io.metastore.text.ExplainedFailure;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +58,10 @@ public final class Site implements AutoCloseable {
     private final Dialer dialer;
     private final Failover members;
     private boolean acceptsStandby;
-    private @Nullable Semaphore turns;
+    private String tenant = "";
+
+    /** Whether it closes a {@link SharedDialer}. */
+    private boolean ownsDialer;
 
     public Site(Host host, Dialer dialer) {
         this(host, dialer, new Failover(dialer, 0));
@@ -84,7 +85,7 @@ public final class Site implements AutoCloseable {
     public Site another() {
         var other = new Site(host, dialer, members.another());
         other.acceptsStandby = acceptsStandby;
-        other.turns = turns;
+        other.tenant = tenant;
 
         return other;
     }
@@ -96,28 +97,26 @@ public final class Site implements AutoCloseable {
         return other;
     }
 
-    /** From now on, {@link #inTurn} needs one of these permits. */
-    public void takeTurns(Semaphore shared) {
-        turns = shared;
+    /** The same cluster with connections that all its tenants share. Closing it closes them. */
+    public Site sharing() {
+        var shared = new Site(host, new SharedDialer(dialer));
+        shared.ownsDialer = true;
+        return shared;
     }
 
-    /** Does what a member does for only a few clients at once. */
+    /** Like {@link #another}, in a tenant that the cluster has listed. */
+    public Site inTenant(String name) {
+        Site other = another();
+        other.tenant = name;
+        return other;
+    }
+
+    /** Does what a member does for only a few tenants at once. */
     public void inTurn(Runnable work) {
-        Semaphore shared = turns;
-        if (shared == null) {
+        if (dialer instanceof SharedDialer shared) {
+            shared.inTurn(host, work);
+        } else {
             work.run();
-            return;
-        }
-        try {
-            shared.acquire();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("the thread was interrupted");
-        }
-        try {
-            work.run();
-        } finally {
-            shared.release();
         }
     }
 
@@ -132,11 +131,13 @@ public final class Site implements AutoCloseable {
     }
 
     public Channel channel() {
-        if (!acceptsStandby) {
-            return members.link().channel();
-        }
         var headers = new Metadata();
-        headers.put(OwnHeaders.ACCEPT_STANDBY, "true");
+        if (acceptsStandby) {
+            headers.put(OwnHeaders.ACCEPT_STANDBY, "true");
+        }
+        if (!tenant.isEmpty()) {
+            headers.put(OwnHeaders.TENANT, tenant);
+        }
         return ClientInterceptors.intercept(
                 members.link().channel(), MetadataUtils.newAttachHeadersInterceptor(headers));
     }
@@ -273,23 +274,22 @@ public final class Site implements AutoCloseable {
                                         .map(old -> StandbyStatusResponse.getDefaultInstance()));
     }
 
-    /**
-     * The tenants besides "default" whose data is here. There are none in etcd, in an older
-     * MetaStore, and for the client of a tenant.
-     *
-     * @param brief whether to leave out their certificates
-     */
-    public List<TenantInfo> tenants(boolean brief) {
-        return repeat(() -> askTenants(brief)).getTenantsList().stream()
-                .filter(tenant -> !tenant.getName().endsWith(TenantNames.RESTORE))
-                .filter(
-                        tenant ->
-                                tenant.getPlace() == TenantPlace.HERE
-                                        || tenant.getPlace() == TenantPlace.LEAVING)
-                .toList();
+    /** The tenants besides "default" whose data is here, without their certificates. */
+    public List<TenantInfo> tenants() {
+        return listing(true).getTenantsList().stream().filter(Site::isResident).toList();
     }
 
-    private ListTenantsResponse askTenants(boolean brief) {
+    /** Whether it is a tenant with its data, and no copy of one. */
+    public static boolean isResident(TenantInfo tenant) {
+        return TenantFacts.hasTheData(tenant) && !tenant.getName().endsWith(TenantNames.RESTORE);
+    }
+
+    /** It is empty in etcd, in an older MetaStore, and for the client of a tenant. */
+    public ListTenantsResponse listing(boolean brief) {
+        return repeat(() -> askTenants(brief));
+    }
+
+    ListTenantsResponse askTenants(boolean brief) {
         try {
             return askIfKnown(
                             TenantsGrpc.getListTenantsMethod(),
@@ -362,5 +362,8 @@ public final class Site implements AutoCloseable {
     @Override
     public void close() {
         members.close();
+        if (ownsDialer && dialer instanceof SharedDialer shared) {
+            shared.close();
+        }
     }
 }

@@ -291,7 +291,9 @@ public final class RestoredDirectory {
             // A program below this level would not see the tenants.
             Register register = TenantStore.read(engine);
             if (register.isUsed()) {
-                boolean marked = register.all().stream().anyMatch(TenantRecord::getByHostOnly);
+                boolean marked =
+                        register.all().stream().anyMatch(TenantRecord::getByHostOnly)
+                                || !RestoredState.awaiting(engine).isEmpty();
                 new LevelStore(engine)
                         .raise(batch, (marked ? Level.LEDGER : Level.TENANTS).number());
                 RunningHash.begin(batch);

@@ -3,9 +3,12 @@ package io.metastore.datadir;
 import io.metastore.alarm.AlarmStore;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.command.TenantRecord;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.TenantEngine;
 import io.metastore.mvcc.MvccStore;
+import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.TenantStore;
 import java.util.List;
 
@@ -17,9 +20,15 @@ import java.util.List;
  * @param keys the number of live keys
  * @param alarms the types of the alarms that are raised
  * @param tenants how many there are besides "default", which the other figures are about
+ * @param awaiting the names of those that have no data
  */
 public record RestoredState(
-        long revision, long compactRevision, long keys, List<AlarmType> alarms, int tenants) {
+        long revision,
+        long compactRevision,
+        long keys,
+        List<AlarmType> alarms,
+        int tenants,
+        List<String> awaiting) {
     public RestoredState {
         alarms = List.copyOf(alarms);
     }
@@ -35,6 +44,19 @@ public record RestoredState(
                         .distinct()
                         .sorted()
                         .toList(),
-                TenantStore.read(engine).all().size());
+                TenantStore.read(engine).all().size(),
+                awaiting(engine));
+    }
+
+    static List<String> awaiting(Engine engine) {
+        return TenantStore.read(engine).all().stream()
+                .filter(
+                        tenant ->
+                                StandbyStore.awaitsData(
+                                        StandbyStore.read(
+                                                new TenantEngine(
+                                                        engine, tenant.getNumber(), () -> {}))))
+                .map(TenantRecord::getName)
+                .toList();
     }
 }

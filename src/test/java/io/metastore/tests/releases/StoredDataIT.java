@@ -168,15 +168,16 @@ final class StoredDataIT {
                         recorded.stream().filter(line -> line.startsWith("event ")).toList());
         assertThatWorkContinues(member, root, recording);
         for (String name : recording.hasTenants() ? TenantSample.NAMES : List.<String>of()) {
-            new Tenants(root).addOpen(name);
+            List<String> present = Contents.present(Contents.ofTenant(recorded, name));
+            assertThat(Contents.present(root.inTenant(name))).containsExactlyElementsOf(present);
+            new Tenants(root).remove(name);
             List<String> restore =
                     command(member, "tenant", "restore", name, location.toString(), "--yes");
             if (encrypted) {
                 restore.add(Recording.keyFlag(scratch));
             }
-            Tool.METASTORE.run(restore);
-            assertThat(Contents.present(root.inTenant(name)))
-                    .containsExactlyElementsOf(Contents.present(Contents.ofTenant(recorded, name)));
+            assertThat(Tool.METASTORE.run(restore)).contains("the backup has no host names");
+            assertThat(Contents.present(root.inTenant(name))).containsExactlyElementsOf(present);
         }
     }
 

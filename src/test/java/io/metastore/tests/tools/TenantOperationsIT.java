@@ -114,13 +114,11 @@ final class TenantOperationsIT {
             awaitLog(agent, "warning: .* this backup has none of them: late, omitted");
             agent.awaitNow();
         }
-        assertThat(run("backup verify", backup).err()).contains("not checked", "--tenant: early");
+        assertThat(run("backup verify", backup).out()).contains("tenant early: base");
         assertThat(run("backup list --tenant=erly", backup).err()).contains("has no tenant erly");
         assertThat(succeed("backup restore", backup, "--data-dir=" + scratch.resolve("new")).err())
-                .contains(
-                        "warning: this restores only the tenant default",
-                        "tenant restore: early (removed), late\n",
-                        "this backup has nothing: omitted\n");
+                .containsPattern("serve nobody until .*: late \\(.* is missing.*\\), omitted \\(")
+                .doesNotContain("early");
     }
 
     @Test
@@ -165,15 +163,15 @@ final class TenantOperationsIT {
                     .isEqualTo(IntStream.range(0, count).mapToObj(Integer::toString).toList());
 
             remove(member, "shop");
-            add(member, "shop", "other");
+            add(member, "shop", "other").kv().put(put("k", "too early"));
             awaitLog(agent, "can restore timeline 3 .* tenant=shop");
         } finally {
             done.set(true);
         }
-        Tool empty = run("tenant restore shop", backup);
+        Tool empty = run("tenant restore shop --yes", backup);
         assertThat(empty.exitCode()).isEqualTo(1);
-        assertThat(empty.err()).contains("an empty tenant", "--timeline 2");
-        succeed("tenant restore shop --timeline=1", backup);
+        assertThat(empty.err()).contains("added empty", "--timeline 2");
+        succeed("tenant restore shop --yes --timeline=1", backup);
         assertThat(value(shop, "k")).isEqualTo("bad");
     }
 
@@ -300,6 +298,15 @@ final class TenantOperationsIT {
             assertThat(succeed("standby switch --dry-run", from, to).err())
                     .contains("concerns only the tenant default")
                     .containsPattern("stay at .*: taken\n");
+            Tool refused = run("standby switch --yes --all-tenants", from, to);
+            assertThat(refused.exitCode()).isEqualTo(1);
+            assertThat(refused.err()).contains("1 of 3 tenants", "tenant taken: ");
+            assertThat(mode(old, "second")).isEqualTo("primary");
+            remove(old, "taken");
+            succeed("standby switch --yes --all-tenants", from, to);
+            assertThat(mode(standby, "second")).isEqualTo("primary");
+            assertThat(follower.awaitEnd().exitCode()).isZero();
+            succeed("standby switch --yes --all-tenants", from, to);
         }
     }
 

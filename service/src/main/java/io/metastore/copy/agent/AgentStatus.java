@@ -30,10 +30,17 @@ public final class AgentStatus implements Health {
     final AtomicLong timelines = new AtomicLong();
     final Age age;
     final AgentLog log;
+    final Host host;
+    final AgentSettings settings;
     volatile boolean writing;
+    volatile boolean standsBy;
 
-    private final Host host;
-    private final AgentSettings settings;
+    /** The tenant has no data yet, so nothing can be lost. */
+    volatile boolean needless;
+
+    /** When the tenant was last seen to be as it is in the newest segment. */
+    volatile long idleMillis;
+
     private volatile SegmentHeader newest = SegmentHeader.getDefaultInstance();
     private volatile @Nullable Finding finding;
     private volatile long respondedMillis;
@@ -64,6 +71,12 @@ public final class AgentStatus implements Health {
             long users = header.getUsersUntilMillis();
             age.reached(users == 0 ? header.getLastMark().getTimeMillis() : users);
         }
+    }
+
+    void idle(long wallMillis) {
+        idleMillis = wallMillis;
+        age.reached(wallMillis);
+        responded();
     }
 
     /** The last segment with a base. */
@@ -115,13 +128,15 @@ public final class AgentStatus implements Health {
 
     @Override
     public boolean isReady() {
-        return obstacle().isEmpty()
-                && age.millis() <= 3 * settings.interval().toMillis() + READY_MARGIN_MILLIS;
+        return needless
+                || (obstacle().isEmpty()
+                        && age.millis()
+                                <= 3 * settings.interval().toMillis() + READY_MARGIN_MILLIS);
     }
 
     @Override
     public String readiness() {
-        String obstacle = obstacle();
+        String obstacle = needless ? "ok: the tenant has no data yet" : obstacle();
         return obstacle.isEmpty()
                 ? "%s: the newest point that can be restored%s is %s\n"
                         .formatted(

@@ -4,6 +4,7 @@ import io.metastore.continuous.Audit;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.LocationException;
+import io.metastore.continuous.Rolls;
 import io.metastore.continuous.Segment;
 import io.metastore.continuous.SegmentWriter;
 import io.metastore.copy.AgentLog;
@@ -17,6 +18,7 @@ import io.metastore.feed.Changes;
 import io.metastore.feed.Position;
 import io.metastore.feed.SegmentHeader;
 import io.metastore.feed.SegmentHeaderOrBuilder;
+import io.metastore.feed.TenantRoll;
 import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the feed of a cluster in a location. It has no state of its own: after a kill, or when
@@ -50,6 +53,7 @@ public final class BackupAgent {
     private final CompletableFuture<Boolean> stopped = new CompletableFuture<>();
     private CompletableFuture<?> auditor = new CompletableFuture<>();
     private long clusterId;
+    private Supplier<@Nullable TenantRoll> tenants = () -> null;
 
     /**
      * @param work a private directory for snapshots and waiting segments
@@ -69,6 +73,11 @@ public final class BackupAgent {
         this.work = work;
         this.audit = new Audit(location);
         this.stored = new Signal(host);
+    }
+
+    /** Lets the marks say which tenants the cluster has. Call it before {@link #run}. */
+    public void record(Supplier<@Nullable TenantRoll> tenants) {
+        this.tenants = tenants;
     }
 
     /**
@@ -115,9 +124,47 @@ public final class BackupAgent {
                 var turn = new Turn(catalog, uploader)) {
             turn.run();
         }
-        if (!stopped.isDone()) {
-            standBy();
+        status.standsBy = !stopped.isDone();
+        try {
+            if (status.standsBy) {
+                standBy();
+            }
+        } finally {
+            status.standsBy = false;
         }
+    }
+
+    /** Opens a feed where the segments end. */
+    static void open(Feed feed, SegmentHeaderOrBuilder state) throws FeedBreak {
+        long usersMillis = state.getUsersUntilMillis();
+        feed.open(
+                state.getPosition(),
+                state.hasAccess() ? state.getAccess() : null,
+                usersMillis == 0 ? state.getLastMark().getTimeMillis() : usersMillis);
+    }
+
+    static void breakOff(Feed feed, SegmentWriter writer, FeedBreak cause, AgentStatus status)
+            throws IOException {
+        feed.cancelSnapshot();
+        writer.breakOff(cause.otherHistory);
+        (cause.otherHistory ? status.timelines : status.gaps).incrementAndGet();
+        status.log.log(
+                "%s: %s; taking a new base"
+                        .formatted(
+                                cause.otherHistory ? "new timeline" : "gap", cause.getMessage()));
+    }
+
+    static Feed.Keeper keeper(
+            Location location, Retention retention, long firstSegment, long timeMillis) {
+        return (snapshot, revision) -> {
+            var unused = retention.prune(0);
+            return location.storeBase(
+                    snapshot,
+                    Base.newBuilder()
+                            .setFirstSegment(firstSegment)
+                            .setTimeMillis(timeMillis)
+                            .setRevision(revision));
+        };
     }
 
     private void seen(SegmentHeader header) {
@@ -200,6 +247,7 @@ public final class BackupAgent {
         private final Feed feed = new Feed(cluster, settings.periodMillis(), work, this);
         private final Retention retention = new Retention(host, location, settings, log);
         private boolean reading;
+        private @Nullable TenantRoll recorded;
         private Base timedBase = Base.getDefaultInstance();
         private long baseDueMillis = host.steadyMillis();
 
@@ -248,13 +296,9 @@ public final class BackupAgent {
 
         private void follow() throws IOException {
             reading = false;
-            SegmentHeaderOrBuilder state = writer.state();
-            long usersMillis = state.getUsersUntilMillis();
+            recorded = null;
             try {
-                feed.open(
-                        state.getPosition(),
-                        state.hasAccess() ? state.getAccess() : null,
-                        usersMillis == 0 ? state.getLastMark().getTimeMillis() : usersMillis);
+                open(feed, writer.state());
                 while (goesOn()) {
                     if (uploader.isFull()) {
                         log.failed(
@@ -266,13 +310,7 @@ public final class BackupAgent {
                     }
                 }
             } catch (FeedBreak e) {
-                feed.cancelSnapshot();
-                writer.breakOff(e.otherHistory);
-                (e.otherHistory ? status.timelines : status.gaps).incrementAndGet();
-                log.log(
-                        "%s: %s; taking a new base"
-                                .formatted(
-                                        e.otherHistory ? "new timeline" : "gap", e.getMessage()));
+                breakOff(feed, writer, e, status);
             }
         }
 
@@ -295,12 +333,24 @@ public final class BackupAgent {
             if (moment.base() != null) {
                 writer.useBase(moment.base());
             }
+            TenantRoll roll = tenants.get();
+            if (roll != null) {
+                // A replay begins with a base, so each has the whole roll.
+                mark =
+                        mark.toBuilder()
+                                .setRoll(
+                                        Rolls.changes(
+                                                moment.base() == null ? recorded : null, roll))
+                                .build();
+                recorded = roll;
+            }
             writer.add(mark, position, moment.users(), moment.usersUntilMillis());
             SegmentHeaderOrBuilder state = writer.state();
             // Only an agent whose segments arrive takes snapshots.
             if (uploader.stored().getRun() == state.getRun()) {
                 if (isBaseDue(state.getBase()) && !uploader.isFailing()) {
-                    feed.takeSnapshot(keeper(state.getNumber(), mark.getTimeMillis()));
+                    feed.takeSnapshot(
+                            keeper(location, retention, state.getNumber(), mark.getTimeMillis()));
                 } else if (state.hasBase()) {
                     feed.takeSnapshot(null);
                 }
@@ -316,18 +366,6 @@ public final class BackupAgent {
                         host.steadyMillis() + (age < 0 ? 0 : settings.baseEvery().toMillis() - age);
             }
             return host.steadyMillis() >= baseDueMillis || status.isDamaged(base);
-        }
-
-        private Feed.Keeper keeper(long firstSegment, long timeMillis) {
-            return (snapshot, revision) -> {
-                var unused = retention.prune(0);
-                return location.storeBase(
-                        snapshot,
-                        Base.newBuilder()
-                                .setFirstSegment(firstSegment)
-                                .setTimeMillis(timeMillis)
-                                .setRevision(revision));
-            };
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.metastore.api.admin.BackupReport;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.RestorePoint;
+import io.metastore.copy.EachTenant;
 import io.metastore.copy.Host;
 import io.metastore.copy.Site;
 import io.metastore.feed.SegmentHeader;
@@ -35,6 +36,7 @@ public final class Reporter implements AutoCloseable {
     private final Location location;
     private final String name;
     private final AgentStatus status;
+    private final EachTenant tenants;
     private final CompletableFuture<?> thread;
 
     private boolean heard;
@@ -45,7 +47,9 @@ public final class Reporter implements AutoCloseable {
     /**
      * @param name that of the location, for users
      */
-    public Reporter(Site cluster, Location location, String name, AgentStatus status) {
+    public Reporter(
+            Site cluster, Location location, String name, AgentStatus status, EachTenant tenants) {
+        this.tenants = tenants;
         this.host = cluster.host();
         this.cluster = cluster.another();
         this.location = location;
@@ -58,6 +62,9 @@ public final class Reporter implements AutoCloseable {
         try (cluster) {
             for (long pause = FIRST_PAUSE_MILLIS; ; pause = Math.min(2 * pause, PAUSE_MILLIS)) {
                 host.sleep(pause);
+                if (status.standsBy) {
+                    continue;
+                }
                 if (heard && status.isReady()) {
                     readCatalogIfDue();
                 }
@@ -107,6 +114,20 @@ public final class Reporter implements AutoCloseable {
     }
 
     private BackupReport report() {
+        var report =
+                report(name, status, chapters)
+                        .setReady(tenants.isReady())
+                        .setReadiness(tenants.readiness().strip());
+        tenants.jobs()
+                .forEach(
+                        (tenant, job) ->
+                                report.putTenants(
+                                        tenant, ((TenantAgent) job).report(name).build()));
+        return report.build();
+    }
+
+    static BackupReport.Builder report(
+            String name, AgentStatus status, List<SegmentHeader> chapters) {
         SegmentHeader newest = status.newest();
         var report =
                 BackupReport.newBuilder()
@@ -114,10 +135,12 @@ public final class Reporter implements AutoCloseable {
                         .setReady(status.isReady())
                         .setReadiness(status.readiness().strip());
         if (!newest.hasBase() || status.isDamaged(newest.getBase())) {
-            return report.build();
+            return report;
         }
         long last =
-                RestorePoint.secondBefore(newest.getLastMark().getTimeMillis()).getEpochSecond();
+                RestorePoint.secondBefore(
+                                Math.max(status.idleMillis, newest.getLastMark().getTimeMillis()))
+                        .getEpochSecond();
         report.setNewestUnixSeconds(last);
         if (!chapters.isEmpty()) {
             long first = chapters.get(0).getFirstMark().getTimeMillis();
@@ -128,7 +151,7 @@ public final class Reporter implements AutoCloseable {
                 report.setGaps(report.getGaps() + 1);
             }
         }
-        return report.build();
+        return report;
     }
 
     @Override

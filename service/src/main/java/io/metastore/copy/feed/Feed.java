@@ -81,6 +81,7 @@ public final class Feed implements AutoCloseable {
 
     private @Nullable AccessVersion users;
     private long usersMillis;
+    private long marks;
     private @Nullable SnapshotJob job;
     private long jobDueMillis;
     private long jobPauseMillis;
@@ -186,6 +187,22 @@ public final class Feed implements AutoCloseable {
         }
     }
 
+    /**
+     * Passes on all that the cluster has now, with a mark. If a snapshot is under way, it goes on
+     * until that has ended.
+     */
+    public void readOn() throws FeedBreak, IOException {
+        do {
+            if (job != null) {
+                var unused = host.await(job.result, periodMillis);
+            }
+            reader().hurry();
+            for (long before = marks; marks == before || !reader().hasCaughtUp(); ) {
+                poll();
+            }
+        } while (job != null);
+    }
+
     private ExplainedFailure failed(StatusRuntimeException failure) {
         closeReader();
         if (last == null) {
@@ -276,6 +293,7 @@ public final class Feed implements AutoCloseable {
         @Override
         public void mark(FeedReader.Sight now, Position position) throws IOException {
             last = now;
+            marks++;
             sparesLeader = true;
             Changes mark = now.mark();
             AccessVersion known = users == null ? now.users() : users;

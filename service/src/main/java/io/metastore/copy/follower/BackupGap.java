@@ -49,7 +49,8 @@ final class BackupGap {
         AccessVersion users = Users.version(epoch.status());
         for (long number = low; number <= head.getNumber(); number++) {
             Segment segment = location.segment(number);
-            for (Changes step : segment.changes()) {
+            for (Changes stored : segment.changes()) {
+                Changes step = stored.hasRoll() ? stored.toBuilder().clearRoll().build() : stored;
                 if (step.getRevision() <= revision) {
                     epoch.sendLeases(step);
                 } else if (step.hasAccess()

@@ -7,6 +7,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.FollowedTenants;
 import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.client.grpc.Failover;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The time in which one follower imports into a standby. The next epoch reads its position from the
@@ -67,9 +69,13 @@ public final class Epoch implements AutoCloseable {
 
     /** Takes over the standby, unless it has changed since it had the status of the claim. */
     public Epoch(Site target, ChangeModeRequest.Builder claim, Observer observer) {
+        this(target, target.changeMode(claim), observer);
+    }
+
+    /** Goes on with an epoch that has just been claimed, or has been {@linkplain #pause paused}. */
+    Epoch(Site target, StandbyStatusResponse begun, Observer observer) {
         host = target.host();
         signal = new Signal(host);
-        StandbyStatusResponse begun = target.changeMode(claim);
         Site own = target.another();
         channel = own.channel();
         sender = new ImportSender(begun, this::call, signal::raise);
@@ -152,6 +158,16 @@ public final class Epoch implements AutoCloseable {
     /** Tells the standby how far its primary has come, with the next import. */
     void primaryIsAt(long revision) {
         sender.primaryIsAt(revision);
+    }
+
+    void tenantsAre(FollowedTenants tenants) {
+        sender.tenantsAre(tenants);
+    }
+
+    /** Ends its thread. Returns the status to go on with; null if an import is in doubt. */
+    @Nullable StandbyStatusResponse pause() {
+        close();
+        return sender.isFlushed() ? status() : null;
     }
 
     /** Whether indexes have been left out, because the level of the standby is too low. */

@@ -16,6 +16,7 @@ import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a standby equal to its source, through all failures that can pass. Used by one thread. */
@@ -41,6 +42,18 @@ public final class Follower {
         @Nullable Location open() throws IOException;
     }
 
+    /** How an attempt has ended. */
+    enum End {
+        PROMOTED,
+        BROKEN,
+        NOT_YET
+    }
+
+    /** How long a short visit and a long one wait for a standby that fails. */
+    private static final int SHORT_FAILURES_MAX = 1;
+
+    private static final int LONG_FAILURES_MAX = 20;
+
     private final Site source;
     private final Site target;
     private final Host host;
@@ -58,6 +71,14 @@ public final class Follower {
     private boolean hasMissedIndexes;
     private int breaks;
     private String remedy = REMEDY;
+
+    /** The rest is for a tenant, whose follower runs only during visits. */
+    private boolean visited;
+
+    private boolean mayTakeLong;
+    private boolean fetched;
+    private @Nullable Relay kept;
+    private @Nullable StandbyStatusResponse paused;
 
     /**
      * @param work a private directory for the snapshot and the spool
@@ -84,39 +105,82 @@ public final class Follower {
      * @throws ExplainedFailure if the clusters do not fit together
      */
     public boolean run() {
-        while (true) {
-            try {
-                StandbyStatusResponse seen = Pairing.standbyAt(target);
-                StandbyState state = seen.getState();
-                status.seen(seen);
-                if (state.getMode() == Mode.PRIMARY && wasStandby) {
-                    log.log(target + " is the primary now");
-                    return true;
-                }
-                wasStandby = state.getMode() != Mode.PRIMARY;
-                if (state.getObstacle().startsWith(OTHER_HISTORY)) {
-                    log.log("cannot follow any more: " + state.getObstacle());
-                    return false;
-                }
-                if (isFree(state) && !follow(seen)) {
-                    return false;
-                }
-                if (standsBy && !hasReachedSource) {
-                    // Wrong flags must not show only when the other follower is gone.
-                    Feed.requireReadable(source);
-                    hasReachedSource = true;
-                }
-            } catch (Pairing.Mismatch | Feed.Unsupported e) {
-                throw e;
-            } catch (ImportSender.Displaced e) {
-                ownEpoch = 0;
-            } catch (ExplainedFailure | IOException | UncheckedIOException e) {
-                log.failed("follow", e);
-            } finally {
-                status.importing = false;
-            }
+        End end = attempt();
+        for (; end == End.NOT_YET; end = attempt()) {
             host.sleep(RETRY_MILLIS);
         }
+        return end == End.PROMOTED;
+    }
+
+    /**
+     * Imports what the source has now, and keeps no thread afterwards.
+     *
+     * @param reads false to import only what has been read
+     */
+    End visit(boolean reads, boolean mayTakeLong) {
+        this.visited = true;
+        this.mayTakeLong = mayTakeLong;
+        // First, so that the spool bridges the time in which the standby is away.
+        fetched = reads && kept != null && kept.fetch(mayTakeLong);
+        return reads || (kept != null && !kept.isEmpty()) ? attempt() : End.NOT_YET;
+    }
+
+    /** The epoch in which the last visit has imported everything; 0 if it has not. */
+    long completeEpoch() {
+        return fetched && paused != null ? ownEpoch : 0;
+    }
+
+    boolean needsSnapshot() {
+        StandbyState state = status.state();
+        return kept == null
+                ? state != null && state.getMode() == Mode.LOADING && state.getEpoch() == ownEpoch
+                : kept.lacksUsers();
+    }
+
+    /** Ends what is kept between visits. */
+    void forget() {
+        Relay relay = kept;
+        kept = null;
+        paused = null;
+        try (relay) {
+            fetched = false;
+        } catch (IOException e) {
+            log.failed("delete a snapshot", e);
+        }
+    }
+
+    private End attempt() {
+        try {
+            StandbyStatusResponse seen = paused == null ? Pairing.standbyAt(target) : paused;
+            StandbyState state = seen.getState();
+            status.seen(seen);
+            if (state.getMode() == Mode.PRIMARY && wasStandby) {
+                log.log(target + " is the primary now");
+                return End.PROMOTED;
+            }
+            wasStandby = state.getMode() != Mode.PRIMARY;
+            if (state.getObstacle().startsWith(OTHER_HISTORY)) {
+                log.log("cannot follow any more: " + state.getObstacle());
+                return End.BROKEN;
+            }
+            if (isFree(state) && !follow(seen)) {
+                return End.BROKEN;
+            }
+            if (standsBy && !hasReachedSource) {
+                // Wrong flags must not show only when the other follower is gone.
+                Feed.requireReadable(source);
+                hasReachedSource = true;
+            }
+        } catch (Pairing.Mismatch | Feed.Unsupported e) {
+            throw e;
+        } catch (ImportSender.Displaced e) {
+            ownEpoch = 0;
+        } catch (ExplainedFailure | IOException | UncheckedIOException e) {
+            log.failed("follow", e);
+        } finally {
+            status.importing = false;
+        }
+        return End.NOT_YET;
     }
 
     /** Whether no other follower imports. */
@@ -137,8 +201,30 @@ public final class Follower {
 
     /** Runs one epoch. Returns false if no further one can succeed. */
     private boolean follow(StandbyStatusResponse seen) throws IOException {
-        long sourceId = Pairing.primaryOf(source, target, seen);
-        try (var epoch = new Epoch(target, Epoch.claim(source, sourceId, seen), status)) {
+        if (seen.getState().getEpoch() != ownEpoch) {
+            forget();
+        }
+        // What is in the spool must arrive even if the source is gone.
+        long sourceId =
+                kept == null
+                        ? Pairing.primaryOf(source, target, seen)
+                        : seen.getState().getPrimaryClusterId();
+        StandbyStatusResponse begun = paused;
+        paused = null;
+        if (begun == null) {
+            begun = target.changeMode(Epoch.claim(source, sourceId, seen));
+            if (kept != null) {
+                kept.reopen();
+                fetched = false;
+            }
+        }
+        try (var epoch =
+                new Epoch(
+                        target,
+                        begun,
+                        visited
+                                ? new Patience(mayTakeLong ? LONG_FAILURES_MAX : SHORT_FAILURES_MAX)
+                                : status)) {
             ownEpoch = epoch.status().getState().getEpoch();
             wasStandby = true;
             standsBy = false;
@@ -147,6 +233,7 @@ public final class Follower {
             if (obstacle.isEmpty()) {
                 return true;
             }
+            forget();
             if (++breaks < BREAKS_MAX) {
                 log.log("trying again, in case this passes: " + obstacle);
                 return true;
@@ -163,8 +250,13 @@ public final class Follower {
     private String importAll(Epoch epoch) throws IOException {
         try {
             try {
-                relay(epoch);
+                if (visited) {
+                    catchUp(epoch);
+                } else {
+                    relay(epoch);
+                }
             } catch (FeedBreak e) {
+                forget();
                 if (epoch.flush().getState().getMode() == Mode.LOADING) {
                     log.failed("finish the first copy", e);
                 } else if (!e.otherHistory && fillGap(epoch)) {
@@ -189,40 +281,67 @@ public final class Follower {
         }
     }
 
-    /** Ends only with a failure. */
+    private void catchUp(Epoch epoch) throws FeedBreak, IOException {
+        if (epoch.status().getState().getMode() == Mode.LOADING && mayTakeLong) {
+            relay(epoch);
+        }
+        StandbyStatusResponse start = epoch.flush();
+        status.seen(start);
+        if (start.getState().getMode() == Mode.LOADING) {
+            return;
+        }
+        if (kept == null) {
+            kept = new Relay(source, PastEvents.position(target, start), start, work, status, true);
+            fetched = kept.fetch(mayTakeLong);
+        }
+        while (!kept.isEmpty()) {
+            pass(kept, epoch, start.getRevision());
+        }
+        status.seen(epoch.flush());
+        kept.check();
+        breaks = fetched ? 0 : breaks;
+        paused = epoch.pause();
+    }
+
+    /** Ends only with a failure, or in a visit when the first copy and its spool have been sent. */
     private void relay(Epoch epoch) throws FeedBreak, IOException {
         StandbyStatusResponse start = epoch.status();
         boolean loading = start.getState().getMode() == Mode.LOADING;
         Position from =
                 loading ? Position.getDefaultInstance() : PastEvents.position(target, start);
-        try (var relay = new Relay(source, from, loading ? null : start, work, status)) {
+        try (var relay = new Relay(source, from, loading ? null : start, work, status, false)) {
             if (loading) {
                 log.log("taking a snapshot of " + source);
             }
             long revision = loading ? FirstCopy.load(relay, epoch, log) : start.getRevision();
             long markMillis = epoch.status().getState().getMarkUnixMillis();
             log.log("following %s from revision %d".formatted(source, revision));
-            while (true) {
-                relay.poll(
-                        Epoch.PERIOD_MILLIS,
-                        step -> {
-                            epoch.primaryIsAt(relay.sourceRevision());
-                            if (isAfter(step, revision)) {
-                                epoch.send(step);
-                            } else {
-                                epoch.sendLeases(step);
-                            }
-                        });
-                epoch.check();
-                if (epoch.lacksIndexes() && !hasMissedIndexes) {
-                    hasMissedIndexes = true;
-                    log.log(
-                            "the standby gets the indexes of the source only after metastore upgrade finish there");
-                }
+            while (!visited || !relay.isEmpty()) {
+                pass(relay, epoch, revision);
                 if (epoch.status().getState().getMarkUnixMillis() != markMillis) {
                     breaks = 0;
                 }
             }
+        }
+    }
+
+    private void pass(Relay relay, Epoch epoch, long revision) throws FeedBreak, IOException {
+        Optional.ofNullable(status.tenants.getAndSet(null)).ifPresent(epoch::tenantsAre);
+        relay.poll(
+                Epoch.PERIOD_MILLIS,
+                step -> {
+                    epoch.primaryIsAt(relay.sourceRevision());
+                    if (isAfter(step, revision)) {
+                        epoch.send(step);
+                    } else {
+                        epoch.sendLeases(step);
+                    }
+                });
+        epoch.check();
+        if (epoch.lacksIndexes() && !hasMissedIndexes) {
+            hasMissedIndexes = true;
+            log.log(
+                    "the standby gets the indexes of the source only after metastore upgrade finish there");
         }
     }
 

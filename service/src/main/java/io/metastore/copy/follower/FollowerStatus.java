@@ -1,5 +1,6 @@
 package io.metastore.copy.follower;
 
+import io.metastore.api.admin.FollowedTenants;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
@@ -11,6 +12,8 @@ import io.metastore.text.ByteSize;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.ExplainedFailure;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** What a follower tells the world: its log, its metrics and whether it is ready. Any thread. */
 public final class FollowerStatus implements Health, Epoch.Observer {
@@ -24,6 +27,12 @@ public final class FollowerStatus implements Health, Epoch.Observer {
     final long spoolBytesMax;
     final AtomicLong spoolBytes = new AtomicLong();
     volatile boolean importing;
+
+    /** The tenant has been promoted, or has no data at the source. */
+    volatile boolean needless;
+
+    /** What the standby has not been told of its other tenants yet. */
+    final AtomicReference<@Nullable FollowedTenants> tenants = new AtomicReference<>();
 
     private final Host host;
     private volatile StandbyStatusResponse standby = StandbyStatusResponse.getDefaultInstance();
@@ -45,6 +54,11 @@ public final class FollowerStatus implements Health, Epoch.Observer {
                         .formatted(
                                 ByteSize.text(state.getLoadedBytes()),
                                 ByteSize.text(state.getBaseBytes()));
+    }
+
+    /** Null until it has responded. */
+    @Nullable StandbyState state() {
+        return standby.getClusterId() == 0 ? null : standby.getState();
     }
 
     void seen(StandbyStatusResponse status) {
@@ -70,9 +84,10 @@ public final class FollowerStatus implements Health, Epoch.Observer {
     @Override
     public boolean isReady() {
         StandbyState state = standby.getState();
-        return state.getMode() == Mode.STANDBY
-                && state.getObstacle().isEmpty()
-                && lag.millis() <= LAG_MILLIS_MAX;
+        return needless
+                || (state.getMode() == Mode.STANDBY
+                        && state.getObstacle().isEmpty()
+                        && lag.millis() <= LAG_MILLIS_MAX);
     }
 
     @Override

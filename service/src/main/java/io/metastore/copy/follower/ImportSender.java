@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
+import io.metastore.api.admin.FollowedTenants;
 import io.metastore.api.admin.ImportRequest;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.feed.ImportStep;
@@ -45,6 +46,7 @@ public final class ImportSender {
     private long sentBytes;
     private long sequence;
     private long primaryRevision;
+    private @Nullable FollowedTenants tenants;
     private StandbyStatusResponse status;
     private @Nullable RuntimeException failure;
 
@@ -64,6 +66,7 @@ public final class ImportSender {
         this.bytesMax = claim.getImportBytesMax();
         this.epoch = claim.getState().getEpoch();
         this.status = claim;
+        this.sequence = claim.getState().getSequence();
     }
 
     /** The standby after the last confirmed import. */
@@ -74,6 +77,11 @@ public final class ImportSender {
     /** Tells the standby how far its primary has come, with the next import. */
     public synchronized void primaryIsAt(long revision) {
         primaryRevision = revision;
+    }
+
+    /** Tells the standby about its other tenants, with the next import that has room. */
+    synchronized void tenantsAre(FollowedTenants now) {
+        tenants = now;
     }
 
     public synchronized void add(ImportStep step) {
@@ -150,9 +158,13 @@ public final class ImportSender {
     }
 
     private void begin(int bytes, boolean more) {
+        var next = ImportRequest.newBuilder();
+        if (tenants != null && bytes + tenants.getSerializedSize() < bytesMax) {
+            next.setTenants(tenants);
+            tenants = null;
+        }
         ImportRequest request =
-                ImportRequest.newBuilder()
-                        .setEpoch(epoch)
+                next.setEpoch(epoch)
                         .setSequence(++sequence)
                         .setData(waiting.substring(0, bytes))
                         .setMore(more)

@@ -42,25 +42,66 @@ final class Relay implements AutoCloseable {
     private final Spool<Place> spool;
     private final CompletableFuture<Base> copy = new CompletableFuture<>();
     private final CompletableFuture<FeedBreak> thread;
+    private final Reader reader;
     private volatile long sourceRevision;
 
     /**
      * @param standby null for a first copy
+     * @param visited whether it has no thread, and reads only in {@link #fetch}
      */
     Relay(
             Site source,
             Position from,
             @Nullable StandbyStatusResponse standby,
             Path work,
-            FollowerStatus status)
+            FollowerStatus status,
+            boolean visited)
             throws IOException {
         this.source = source.another();
         this.host = source.host();
         this.status = status;
         this.snapshot = work.resolve(UUID.randomUUID() + ".copy");
         this.spool = new Spool<>(host, work, status.spoolBytesMax, status.spoolBytes);
-        var reader = new Reader(from, standby == null ? null : Users.version(standby), work);
-        this.thread = host.start("standby-feed", reader::run);
+        this.reader = new Reader(from, standby == null ? null : Users.version(standby), work);
+        this.thread = visited ? new CompletableFuture<>() : host.start("standby-feed", reader::run);
+        if (visited) {
+            var unused = thread.whenComplete((end, failure) -> reader.feed.close());
+        }
+    }
+
+    /**
+     * Reads all that the source has now into the spool. Returns false if that has failed, or the
+     * users are missing.
+     */
+    boolean fetch(boolean maySnapshot) {
+        reader.maySnapshot = maySnapshot;
+        try {
+            if (!thread.isDone()) {
+                reader.read(true);
+            }
+            return !thread.isDone() && !reader.lacksUsers;
+        } catch (FeedBreak e) {
+            thread.complete(e);
+        } catch (Epoch.Rejected | Feed.Unsupported e) {
+            thread.completeExceptionally(e);
+        } catch (IOException | ExplainedFailure e) {
+            status.log.failed("follow", e);
+        }
+        return false;
+    }
+
+    /** Whether a fetch needs a snapshot. */
+    boolean lacksUsers() {
+        return reader.lacksUsers;
+    }
+
+    /** Lets the next fetch name all leases again. */
+    void reopen() {
+        reader.open = false;
+    }
+
+    boolean isEmpty() {
+        return spool.first(0) == null;
     }
 
     /**
@@ -121,6 +162,9 @@ final class Relay implements AutoCloseable {
         private Spool<Place>.@Nullable Draft draft;
 
         private boolean diskFails;
+        private boolean open;
+        private boolean maySnapshot = true;
+        private boolean lacksUsers;
         private Place reached;
         private Place spooled;
 
@@ -136,7 +180,7 @@ final class Relay implements AutoCloseable {
                     feed) {
                 while (true) {
                     try {
-                        read();
+                        read(false);
                     } catch (FeedBreak e) {
                         return e;
                     } catch (Feed.Unsupported e) {
@@ -149,11 +193,23 @@ final class Relay implements AutoCloseable {
             }
         }
 
-        private void read() throws FeedBreak, IOException {
-            reached = spooled;
-            feed.open(spooled.position(), spooled.users(), 0);
+        private void read(boolean once) throws FeedBreak, IOException {
+            if (once && spool.isFull()) {
+                throw new ExplainedFailure("--spool-bytes is reached");
+            }
+            if (!open) {
+                reached = spooled;
+                feed.open(spooled.position(), spooled.users(), 0);
+            }
+            open = false;
             try {
-                while (true) {
+                if (once) {
+                    feed.readOn();
+                    sourceRevision = feed.clusterRevision();
+                    flush();
+                    open = true;
+                }
+                while (!once) {
                     if (spool.isFull()) {
                         status.log.failed(
                                 "read the changes",
@@ -191,7 +247,10 @@ final class Relay implements AutoCloseable {
                 flush();
                 copy.complete(moment.base());
             }
-            feed.takeSnapshot(copying && !copy.isDone() ? this::keep : null);
+            lacksUsers = moment.usersUntilMillis() != 0;
+            if (maySnapshot) {
+                feed.takeSnapshot(copying && !copy.isDone() ? this::keep : null);
+            }
         }
 
         private Base keep(Path file, long revision) throws IOException {

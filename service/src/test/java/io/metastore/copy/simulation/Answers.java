@@ -33,6 +33,10 @@ import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchRequest;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
+import io.metastore.api.tenant.AddTenantRequest;
+import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.SetTenantRequest;
+import io.metastore.api.tenant.TenantResponse;
 import io.metastore.apply.Outcome;
 import io.metastore.auth.AuthState;
 import io.metastore.command.Command;
@@ -58,7 +62,7 @@ final class Answers {
             Base64.getUrlEncoder()
                     .encodeToString("{\"exp\":9000000000}".getBytes(StandardCharsets.UTF_8));
 
-    private final Cluster cluster;
+    final Cluster cluster;
     private final int index;
     private final Store member;
     private final Deque<Message> ready = new ArrayDeque<>();
@@ -74,6 +78,7 @@ final class Answers {
     }
 
     void receive(Message request, String token) {
+        cluster.requests++;
         if (!(request instanceof AuthenticateRequest || request instanceof StatusRequest)) {
             check(token);
         }
@@ -113,7 +118,14 @@ final class Answers {
 
     private String tokenStart() {
         return "%d-%d.%s."
-                .formatted(cluster.incarnation, member.stores.auth().state().revision(), NEVER);
+                .formatted(
+                        cluster.home.incarnation,
+                        signingIn().stores.auth().state().revision(),
+                        NEVER);
+    }
+
+    private Store signingIn() {
+        return cluster.home.members.get(index);
     }
 
     /**
@@ -121,7 +133,7 @@ final class Answers {
      * users.
      */
     private void check(String token) {
-        if (!member.stores.auth().state().isEnabled() || member.lags) {
+        if (!signingIn().stores.auth().state().isEnabled() || signingIn().lags) {
             return;
         }
         String start = tokenStart();
@@ -181,6 +193,23 @@ final class Answers {
                             .setRequest(change)
                             .setEpoch(cluster.world.random.nextLong() | 1);
             return proposed(Command.newBuilder().setModeChange(epoch));
+        } else if (request instanceof ListTenantsRequest list) {
+            return cluster.listing(list.getBrief());
+        } else if (request instanceof AddTenantRequest add) {
+            if (cluster.tenants.containsKey(add.getName())) {
+                throw Status.ALREADY_EXISTS.asRuntimeException();
+            }
+            var unused = cluster.addTenant(add.getName(), add.getSettings(), add.getAwaitsData());
+            return TenantResponse.getDefaultInstance();
+        } else if (request instanceof SetTenantRequest set) {
+            if (!cluster.tenants.containsKey(set.getName())) {
+                throw Status.NOT_FOUND.asRuntimeException();
+            }
+            assertThat(set.getSettings().getCopied()).isTrue();
+            cluster.setTenant(set.getName(), set.getSettings());
+            return TenantResponse.getDefaultInstance();
+        } else if (request instanceof ImportRequest && cluster.limited) {
+            throw failure(EtcdError.TENANT_WRITES);
         } else if (request instanceof ImportRequest part) {
             return proposed(Command.newBuilder().setImportPart(part));
         }

@@ -82,23 +82,26 @@ final class Bucket {
 
     /** For an agent, with the faults. */
     Shelf remote() {
-        return new View(true);
+        return new View(true, "");
     }
 
     /** Without faults, and without time going by. */
     Shelf direct() {
-        return new View(false);
+        return new View(false, "");
     }
 
     private final class View implements Shelf {
         private final boolean remote;
 
-        View(boolean remote) {
+        private final String prefix;
+
+        View(boolean remote, String prefix) {
             this.remote = remote;
+            this.prefix = prefix;
         }
 
         private @Nullable Stored readable(String name) {
-            Stored object = objects.get(name);
+            Stored object = objects.get(prefix + name);
             if (object != null && object.millis() < archivedBefore) {
                 throw new LocationException.Damage(show(name) + " is archived");
             }
@@ -121,9 +124,10 @@ final class Bucket {
         }
 
         @Override
-        public void stamps(String folder, String after, BiConsumer<String, String> files)
+        public void stamps(String inner, String after, BiConsumer<String, String> files)
                 throws IOException {
             travel();
+            String folder = prefix + inner;
             var listed =
                     List.copyOf(
                             objects.subMap(folder + "/" + after, false, folder + "0", false)
@@ -165,7 +169,7 @@ final class Bucket {
         @Override
         public boolean create(String name, byte[] content) throws IOException {
             travel();
-            if (objects.containsKey(name)) {
+            if (objects.containsKey(prefix + name)) {
                 return false;
             }
             if (bytesMax != Long.MAX_VALUE
@@ -173,7 +177,7 @@ final class Bucket {
                     && bytes() + content.length > bytesMax) {
                 throw new IOException("the bucket is full");
             }
-            objects.put(name, new Stored(ByteString.copyFrom(content), world.now()));
+            objects.put(prefix + name, new Stored(ByteString.copyFrom(content), world.now()));
             if (remote && losesResponses && world.happens(2)) {
                 throw new IOException("the response is lost");
             }
@@ -190,12 +194,17 @@ final class Bucket {
         @Override
         public void delete(String name) throws IOException {
             travel();
-            objects.remove(name);
+            objects.remove(prefix + name);
+        }
+
+        @Override
+        public Shelf inside(String folder) {
+            return new View(remote, prefix + folder + "/");
         }
 
         @Override
         public String show(String name) {
-            return "bucket/" + name;
+            return "bucket/" + prefix + name;
         }
 
         @Override

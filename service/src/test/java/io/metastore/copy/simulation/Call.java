@@ -8,6 +8,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.OwnHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,7 +25,8 @@ final class Call<Q, A> extends ClientCall<Q, A> {
     private final World world;
     private final MethodDescriptor<Q, A> method;
     private final CallOptions options;
-    private final Answers answers;
+    private final int member;
+    private Answers answers;
     private final List<Message> unsent = new ArrayList<>();
     private Listener<A> listener = new Listener<>() {};
     private @Nullable String token;
@@ -43,15 +45,26 @@ final class Call<Q, A> extends ClientCall<Q, A> {
         this.wire = wire;
         this.method = method;
         this.options = options;
+        this.member = member;
         this.answers = new Answers(cluster, member);
+    }
+
+    boolean reaches(Cluster tenant) {
+        return answers.cluster == tenant;
     }
 
     @Override
     public void start(Listener<A> responses, Metadata headers) {
         listener = responses;
         cluster.calls.add(this);
+        String tenant = headers.get(OwnHeaders.TENANT);
+        if (tenant != null && cluster.tenants.containsKey(tenant)) {
+            answers = new Answers(cluster.tenants.get(tenant), member);
+        }
         if (cluster.down || wire.closed) {
             end(Status.UNAVAILABLE.withDescription("connection refused"));
+        } else if (tenant != null && reaches(cluster)) {
+            end(Status.NOT_FOUND.withDescription("there is no tenant " + tenant));
         } else if (options.getCredentials() == null) {
             token = "";
         } else {

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.grpc.Status;
+import io.metastore.api.EtcdError;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.api.tenant.ListTenantsResponse;
+import io.metastore.api.tenant.TenantSettings;
 import io.metastore.apply.Entry;
 import io.metastore.apply.Outcome;
 import io.metastore.apply.StandbyOutcomes;
@@ -15,13 +19,18 @@ import io.metastore.command.LevelRaise;
 import io.metastore.copy.Site;
 import io.metastore.engine.Snapshot;
 import io.metastore.level.Level;
+import io.metastore.standby.StandbyStore;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +45,24 @@ final class Cluster {
     final List<Store> members = new ArrayList<>();
 
     /** The calls that are open. */
-    final Set<Call<?, ?>> calls = new LinkedHashSet<>();
+    final Set<Call<?, ?>> calls;
+
+    /** Where clients sign in: itself, unless it is a tenant. */
+    final Cluster home;
+
+    /** Each has a log of its own, and the network of this cluster. */
+    final Map<String, Cluster> tenants = new TreeMap<>();
+
+    final Set<String> formerHosts = new TreeSet<>();
+    TenantSettings settings = TenantSettings.getDefaultInstance();
+
+    /** How many requests have reached it. */
+    long requests;
+
+    /** Refuses imports, as a tenant does that is above its rate. */
+    boolean limited;
+
+    private long registerChanges = 1;
 
     long latencyMillis = 5;
     long bytesPerMilli = 100_000;
@@ -65,11 +91,66 @@ final class Cluster {
     private long sequence;
 
     Cluster(World world, String name, long id, boolean etcd, int size) {
+        this(world, name, id, etcd, size, null);
+    }
+
+    private Cluster(
+            World world, String name, long id, boolean etcd, int size, @Nullable Cluster home) {
+        this.home = home == null ? this : home;
+        this.calls = home == null ? new LinkedHashSet<>() : home.calls;
         this.world = world;
         this.name = name;
         this.id = id;
         this.etcd = etcd;
         begin(size, null);
+    }
+
+    Cluster addTenant(String tenant, TenantSettings given, boolean awaitsData) {
+        var added =
+                new Cluster(
+                        world, tenant, world.random.nextLong() | 4, false, members.size(), this);
+        if (awaitsData) {
+            added.members.forEach(Store::await);
+        }
+        tenants.put(tenant, added);
+        setTenant(tenant, given);
+        return added;
+    }
+
+    void setTenant(String tenant, TenantSettings given) {
+        formerHosts.addAll(tenants.get(tenant).settings.getHosts().getValuesList());
+        formerHosts.removeAll(given.getHosts().getValuesList());
+        tenants.get(tenant).settings = given.toBuilder().clearCopied().clearByHostOnly().build();
+        registerChanges++;
+    }
+
+    void removeTenant(String tenant) {
+        setTenant(tenant, TenantSettings.getDefaultInstance());
+        Cluster removed = tenants.remove(tenant);
+        List.copyOf(calls).stream()
+                .filter(call -> call.reaches(removed))
+                .forEach(call -> call.end(EtcdError.TENANT_GONE.toStatus()));
+    }
+
+    ListTenantsResponse listing(boolean brief) {
+        var listing =
+                ListTenantsResponse.newBuilder()
+                        .setChangedIndex(registerChanges)
+                        .addAllFormerHosts(brief ? List.of() : formerHosts);
+        tenants.forEach(
+                (tenant, own) -> {
+                    StandbyState state = own.leader().stores.standby().applied();
+                    listing.addTenantsBuilder()
+                            .setName(tenant)
+                            .setClusterId(own.id)
+                            .setRevision(own.leader().revision())
+                            .setSettings(brief ? TenantSettings.getDefaultInstance() : own.settings)
+                            .setMode(state.getMode().name().toLowerCase(Locale.ROOT))
+                            .setAwaitsData(StandbyStore.awaitsData(state))
+                            .setChangedIndex(brief ? own.entries : 0)
+                            .setEpoch(brief ? state.getEpoch() : 0);
+                });
+        return listing.build();
     }
 
     /** With the same ID, as after a restore with the old names and URLs. */

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** What holds at every moment, whatever goes wrong. */
 final class Invariants {
@@ -26,6 +27,9 @@ final class Invariants {
     /** A time may lack two seconds without a warning, and a response may take one. */
     private static final long TIME_MILLIS = 3 * SECOND;
 
+    /** An older list of the tenants causes a warning. */
+    private static final long ROLL_MILLIS = 6 * SECOND;
+
     /** Three audits and ten seconds. */
     private static final long NOTICE_MILLIS = 100 * SECOND;
 
@@ -35,11 +39,13 @@ final class Invariants {
     private final Stage stage;
     private final World world;
     private final Source source;
+    private final @Nullable Tenancy tenancy;
     private final Consumer<String> count;
     private final List<Setting> settings = new ArrayList<>(List.of(new Setting(0, 0)));
     private long lostMillis = -NOTICE_MILLIS;
 
-    Invariants(Stage stage, Consumer<String> count) {
+    Invariants(Stage stage, @Nullable Tenancy tenancy, Consumer<String> count) {
+        this.tenancy = tenancy;
         this.stage = stage;
         this.world = stage.world;
         this.source = stage.source;
@@ -77,6 +83,13 @@ final class Invariants {
                     world.now() - age(AGENT_AGE_MILLIS),
                     world.now());
             count.accept("restores while ready");
+            if (tenancy != null && settings.size() == 1) {
+                tenancy.assertAmong(
+                        tenancy.restore(null),
+                        world.now() - AGENT_AGE_MILLIS - ROLL_MILLIS,
+                        world.now());
+                count.accept("restores of tenants while ready");
+            }
         }
     }
 
@@ -126,6 +139,11 @@ final class Invariants {
                         millis - TIME_MILLIS,
                         millis);
                 count.accept("restores to a time");
+                if (tenancy != null && settings.size() == 1) {
+                    tenancy.assertAmong(
+                            tenancy.restore(time), millis - TIME_MILLIS - ROLL_MILLIS, millis);
+                    count.accept("restores of tenants to a time");
+                }
             }
         } catch (LocationException refused) {
             count.accept("restores refused");
@@ -170,6 +188,9 @@ final class Invariants {
 
     /** A standby is a prefix of its primary. While its follower is ready, it is a recent one. */
     void checkStandby(Service follower) {
+        if (tenancy != null) {
+            tenancy.checkStandbys(settings.size() == 1);
+        }
         if (stage.standby.status().getState().getMode() != Mode.STANDBY) {
             return;
         }

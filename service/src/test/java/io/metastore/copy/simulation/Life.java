@@ -31,6 +31,10 @@ final class Life {
     private final World world;
     private final Source source;
     private final Bucket bucket;
+
+    /** Null for etcd. */
+    private final @Nullable Tenancy tenancy;
+
     private final Invariants invariants;
     private final List<Service> agents = new ArrayList<>();
     private final List<Service> followers = new ArrayList<>();
@@ -44,7 +48,8 @@ final class Life {
         this.world = stage.world;
         this.source = stage.source;
         this.bucket = stage.bucket;
-        this.invariants = new Invariants(stage, this::count);
+        this.tenancy = source.cluster.etcd ? null : new Tenancy(stage);
+        this.invariants = new Invariants(stage, tenancy, this::count);
         agents.add(stage.agent);
         followers.add(stage.follower);
         if (world.happens(3)) {
@@ -83,7 +88,7 @@ final class Life {
     }
 
     private void live(long millis) throws IOException {
-        if (!world.happens(4)) {
+        if (!world.happens(4) || tenancy != null) {
             source.enableUsers();
         }
         agents.forEach(Service::start);
@@ -115,6 +120,12 @@ final class Life {
         if (world.now() >= quietUntil) {
             source.change();
         }
+        if (tenancy != null) {
+            tenancy.step();
+            if (world.happens(20) && tenancy.removeBrokenStandbys() > 0) {
+                count("tenants that are copied again");
+            }
+        }
         if (world.happens(100)) {
             source.compact(world.happens(3) ? 0 : world.random.nextInt(200));
         }
@@ -145,6 +156,7 @@ final class Life {
                         ? "standbys with another history"
                         : "standbys with a gap");
         followers.forEach(Service::kill);
+        List.copyOf(stage.standby.tenants.keySet()).forEach(stage.standby::removeTenant);
         stage.standby.restore(null);
         followers.forEach(Service::start);
     }
@@ -154,8 +166,16 @@ final class Life {
         if (followers.stream().anyMatch(Service::hasGivenUp)) {
             beginStandbyAgain();
         }
+        if (tenancy != null) {
+            world.sleep(10 * SECOND);
+            var unused = tenancy.removeBrokenStandbys();
+        }
         stage.assertFollowed(MINUTE);
         stage.assertBackedUp(0);
+        if (tenancy != null) {
+            tenancy.assertBackedUp();
+            tenancy.assertFollowed();
+        }
         assertThat(source.now().revision()).as("the clients have written").isGreaterThan(100);
     }
 

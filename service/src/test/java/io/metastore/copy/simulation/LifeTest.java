@@ -41,7 +41,10 @@ class LifeTest {
                     "recent standbys",
                     "restores while ready",
                     "restores to a time",
-                    "restores to a revision");
+                    "restores to a revision",
+                    "restores of tenants while ready",
+                    "restores of tenants to a time",
+                    "tenants that are copied again");
 
     @TempDir private Path directory;
 

@@ -57,6 +57,10 @@ final class Machine implements Host {
         return Files.newOutputStream(file);
     }
 
+    long threads() {
+        return threads.stream().filter(thread -> !thread.isDone()).count();
+    }
+
     /** Whatever a thread does from now on fails, because each request waits first. */
     void kill() {
         List.copyOf(threads).forEach(thread -> thread.cancel(true));

@@ -45,8 +45,12 @@ final class Source {
     private int names;
 
     Source(World world, boolean etcd) {
-        this.world = world;
-        this.cluster = new Cluster(world, "source", 1, etcd, 3);
+        this(new Cluster(world, "source", 1, etcd, 3));
+    }
+
+    Source(Cluster cluster) {
+        this.world = cluster.world;
+        this.cluster = cluster;
         cluster.observer = this::observe;
         observe();
     }

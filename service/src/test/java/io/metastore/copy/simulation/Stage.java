@@ -11,13 +11,16 @@ import io.metastore.continuous.LocationException;
 import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
+import io.metastore.copy.EachTenant;
 import io.metastore.copy.Health;
 import io.metastore.copy.Site;
 import io.metastore.copy.agent.AgentSettings;
 import io.metastore.copy.agent.AgentStatus;
 import io.metastore.copy.agent.BackupAgent;
+import io.metastore.copy.agent.TenantBackups;
 import io.metastore.copy.follower.Follower;
 import io.metastore.copy.follower.FollowerStatus;
+import io.metastore.copy.follower.TenantFollowers;
 import io.metastore.disk.DirectoryTree;
 import io.metastore.engine.Engine;
 import io.metastore.engine.memory.MemoryEngine;
@@ -62,7 +65,10 @@ final class Stage implements AutoCloseable {
     @Nullable BackupKey key;
     boolean followerHasBackup;
 
-    private final Path directory;
+    /** Whether agents and followers look after the other tenants too. */
+    boolean hasTenants;
+
+    final Path directory;
     private final Deque<String> journal = new ArrayDeque<>();
     private final List<Service> services = new ArrayList<>();
 
@@ -168,7 +174,7 @@ final class Stage implements AutoCloseable {
 
     /** {@code backup run}. */
     final class Agent extends Service {
-        private @Nullable AgentStatus status;
+        private @Nullable Health health;
 
         Agent(String name) {
             super(Stage.this.world, name, directory, Stage.this::note);
@@ -187,26 +193,33 @@ final class Stage implements AutoCloseable {
                     machine.sleep(5 * SECOND);
                 }
             }
-            status = new AgentStatus(machine, log, settings);
-            try (Site site = source.cluster.site(machine, false)) {
-                new BackupAgent(site, location, settings, status, work).run();
+            var status = new AgentStatus(machine, log, settings);
+            try (Site site = source.cluster.site(machine, false);
+                    var tenants = new EachTenant(site, status, log, "metastore_backup_")) {
+                var backup = new BackupAgent(site, location, settings, status, work);
+                health = tenants;
+                if (hasTenants) {
+                    tenants.start(new TenantBackups(location, status, work, true));
+                    backup.record(tenants::roll);
+                }
+                backup.run();
             }
         }
 
         @Override
         @Nullable Health health() {
-            return status;
+            return health;
         }
 
         @Override
         void forget() {
-            status = null;
+            health = null;
         }
     }
 
     /** {@code standby follow}. */
     final class Follow extends Service {
-        private @Nullable FollowerStatus status;
+        private @Nullable Health health;
 
         Follow(String name) {
             super(Stage.this.world, name, directory, Stage.this::note);
@@ -215,25 +228,35 @@ final class Stage implements AutoCloseable {
 
         @Override
         void run(Path work) {
-            status = new FollowerStatus(machine, log, settings.spoolBytes());
+            var status = new FollowerStatus(machine, log, settings.spoolBytes());
             Follower.Backup backup =
                     () -> followerHasBackup ? Location.open(bucket.remote(), key) : null;
             try (Site from = source.cluster.site(machine, false);
-                    Site to = standby.site(machine, true)) {
+                    Site to = standby.site(machine, true);
+                    var standbys = new TenantFollowers(to, status, work, this::backupOf);
+                    var tenants = new EachTenant(from, status, log, "metastore_follower_")) {
+                health = tenants;
+                if (hasTenants) {
+                    tenants.start(standbys);
+                }
                 assertThat(new Follower(from, to, backup, work, status).run())
                         .as("promoted")
                         .isFalse();
             }
         }
 
+        private Follower.Backup backupOf(String tenant) {
+            return () -> followerHasBackup ? Location.ofTenant(bucket.remote(), key, tenant) : null;
+        }
+
         @Override
         @Nullable Health health() {
-            return status;
+            return health;
         }
 
         @Override
         void forget() {
-            status = null;
+            health = null;
         }
     }
 }

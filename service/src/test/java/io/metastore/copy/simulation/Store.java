@@ -18,6 +18,7 @@ import io.metastore.mvcc.Compactor;
 import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
 import io.metastore.mvcc.row.KeyRange;
+import io.metastore.standby.StandbyStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -79,6 +80,15 @@ final class Store {
             }
         }
         return result.outcomes().get(0);
+    }
+
+    /** As a tenant begins that awaits its data. */
+    void await() {
+        try (WriteBatch batch = engine.begin()) {
+            StandbyStore.await(batch);
+            batch.commit();
+        }
+        stores.standby().reload();
     }
 
     long revision() {

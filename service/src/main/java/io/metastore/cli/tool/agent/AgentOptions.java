@@ -49,12 +49,6 @@ public final class AgentOptions {
         return new AgentLog(site.host(), line -> console.err().printf("%s%n", line).flush());
     }
 
-    /** The log of the work for one tenant. */
-    public static AgentLog log(Site site, Console console, String tenant) {
-        return new AgentLog(
-                site.host(), line -> console.err().printf("%s tenant=%s%n", line, tenant).flush());
-    }
-
     /** Null without {@code --listen-metrics-url}. */
     public @Nullable StatusServer serve(Health status, AgentLog log) {
         if (listen == null) {

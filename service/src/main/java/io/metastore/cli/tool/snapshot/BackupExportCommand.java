@@ -12,7 +12,6 @@ import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.continuous.Catalog;
-import io.metastore.continuous.Location;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.WorkDirectory;
@@ -66,12 +65,12 @@ public final class BackupExportCommand {
         if (location.isEmpty() || !rest.isEmpty()) {
             throw new ToolUsageException("expected a location, and at most one prefix");
         }
+        var options = new LocationOptions(flags);
+        options.noteOtherTenants(location, context.console());
         long revision =
-                new LocationOptions(flags)
-                        .use(
-                                location,
-                                (shelf, key) ->
-                                        export(Catalog.read(Location.open(shelf, key)), prefix));
+                options.use(
+                        location,
+                        (shelf, key) -> export(Catalog.read(options.open(shelf, key)), prefix));
         if (context.console().out().checkError()) {
             throw new ToolFailure("cannot write to standard output");
         }

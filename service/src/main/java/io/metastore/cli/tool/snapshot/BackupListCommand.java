@@ -1,7 +1,6 @@
 package io.metastore.cli.tool.snapshot;
 
 import com.google.common.collect.Maps;
-import io.metastore.api.TenantNames;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.tool.BackupFlags;
@@ -10,7 +9,6 @@ import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.continuous.Catalog;
-import io.metastore.continuous.Location;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.TenantLocations;
 import io.metastore.feed.Base;
@@ -82,7 +80,7 @@ public final class BackupListCommand {
         var options = new LocationOptions(call.arguments());
         String place = call.arguments().word(0);
         Catalog catalog =
-                options.use(place, (shelf, key) -> Catalog.read(Location.open(shelf, key)));
+                options.use(place, (shelf, key) -> Catalog.read(options.open(shelf, key)));
         SortedMap<String, TenantLocations.State> tenants = options.otherTenants(place);
         List<Span> spans = spans(catalog.chapters());
         call.console()
@@ -92,11 +90,8 @@ public final class BackupListCommand {
                             case table -> table(spans);
                             case json -> json(spans, catalog, tenants);
                         });
-        if (!tenants.isEmpty() && Form.of(call.arguments()) != Form.json) {
-            call.console()
-                    .error(
-                            "this is the tenant default, and --tenant shows another: "
-                                    + TenantNames.some(tenants.keySet()));
+        if (Form.of(call.arguments()) != Form.json) {
+            options.noteOtherTenants(place, call.console());
         }
         catalog.explainedDamage().forEach(call.console()::error);
         return catalog.explainedDamage().isEmpty() ? ExitCode.OK : ExitCode.FAILURE;

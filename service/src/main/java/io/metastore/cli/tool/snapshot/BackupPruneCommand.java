@@ -45,10 +45,13 @@ public final class BackupPruneCommand {
         Arguments flags = call.arguments();
         long millis = FlagDuration.of(flags, "keep").toMillis();
         String place = flags.word(0);
-        LocationOptions.Use<String> pruning =
-                (shelf, key) -> prune(Location.open(shelf, key), millis, flags.isOn("dry-run"));
+        boolean dryRun = flags.isOn("dry-run");
         var options = new LocationOptions(flags);
-        call.console().print(options.use(place, pruning));
+        call.console()
+                .print(
+                        options.use(
+                                place,
+                                (shelf, key) -> prune(options.open(shelf, key), millis, dryRun)));
         int exitCode = ExitCode.OK;
         for (String tenant : options.otherTenants(place).keySet()) {
             try {
@@ -58,9 +61,15 @@ public final class BackupPruneCommand {
                                     "tenant %s: %s"
                                             .formatted(
                                                     tenant,
-                                                    options.use(
-                                                            TenantLocations.of(place, tenant),
-                                                            pruning)));
+                                                    options.<String>use(
+                                                            place,
+                                                            (shelf, key) ->
+                                                                    prune(
+                                                                            Location.ofTenant(
+                                                                                    shelf, key,
+                                                                                    tenant),
+                                                                            millis,
+                                                                            dryRun))));
                 }
             } catch (ExplainedFailure e) {
                 call.console().error("tenant %s: %s".formatted(tenant, e.getMessage()));

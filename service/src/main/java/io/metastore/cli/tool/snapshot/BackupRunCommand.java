@@ -13,7 +13,6 @@ import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.continuous.Location;
-import io.metastore.continuous.TenantLocations;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.EachTenant;
@@ -23,6 +22,7 @@ import io.metastore.copy.agent.AgentSettings;
 import io.metastore.copy.agent.AgentStatus;
 import io.metastore.copy.agent.BackupAgent;
 import io.metastore.copy.agent.Reporter;
+import io.metastore.copy.agent.TenantBackups;
 import java.io.IOException;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Semaphore;
@@ -102,41 +102,18 @@ public final class BackupRunCommand {
                             log.log(
                                     "backing up %s to %s"
                                             .formatted(connection.endpoints(), location));
-                            var shared =
-                                    new TenantBackup.Cluster(
-                                            connection,
-                                            call.console(),
-                                            options,
-                                            location,
-                                            settings,
-                                            directory.path());
+                            var agent =
+                                    new BackupAgent(
+                                            cluster, opened, settings, status, directory.path());
+
                             if (connection.tenant().isEmpty()) {
-                                tenants.tell(
-                                        names ->
-                                                TenantLocations.note(
-                                                        shelf,
-                                                        names,
-                                                        all
-                                                                ? TenantLocations.State.KEPT
-                                                                : TenantLocations.State.OMITTED));
-                            }
-                            if (all) {
                                 tenants.start(
-                                        true, tenant -> new TenantBackup(shared, tenant.getName()));
-                            } else if (connection.tenant().isEmpty()) {
-                                tenants.warn("this backup has none of them");
+                                        new TenantBackups(opened, status, directory.path(), all));
+                                agent.record(tenants::roll);
                             }
                             try (var unusedReporter =
-                                    new Reporter(cluster, opened, location, status)) {
-                                return run(
-                                        new BackupAgent(
-                                                cluster,
-                                                opened,
-                                                settings,
-                                                status,
-                                                directory.path()),
-                                        tenants,
-                                        directory);
+                                    new Reporter(cluster, opened, location, status, tenants)) {
+                                return run(agent, tenants, directory);
                             }
                         });
             }
@@ -146,11 +123,11 @@ public final class BackupRunCommand {
     private static int run(BackupAgent agent, EachTenant tenants, WorkDirectory directory)
             throws IOException {
         var done = new Semaphore(0);
-        try (var unused = new ExitHook(() -> stop(agent, tenants, done))) {
+        try (var unused = new ExitHook(() -> stop(agent, done))) {
             try (directory;
                     tenants) {
                 agent.run();
-                tenants.awaitDrained(BackupAgent.DRAIN.toMillis());
+                tenants.drain(BackupAgent.DRAIN.toMillis());
             } catch (CancellationException interrupted) {
                 // Like a kill.
             } finally {
@@ -160,8 +137,7 @@ public final class BackupRunCommand {
         return ExitCode.OK;
     }
 
-    private static void stop(BackupAgent agent, EachTenant tenants, Semaphore done) {
-        tenants.drain();
+    private static void stop(BackupAgent agent, Semaphore done) {
         agent.stop();
         try {
             var unused = done.tryAcquire(2 * BackupAgent.DRAIN.toMillis(), TimeUnit.MILLISECONDS);

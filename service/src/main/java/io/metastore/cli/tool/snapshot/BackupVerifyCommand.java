@@ -2,6 +2,7 @@ package io.metastore.cli.tool.snapshot;
 
 import com.google.common.collect.Maps;
 import io.metastore.api.TenantNames;
+import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
@@ -13,12 +14,14 @@ import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.continuous.Catalog;
-import io.metastore.continuous.Location;
 import io.metastore.continuous.RestorePoint;
+import io.metastore.continuous.Rolls;
 import io.metastore.continuous.TenantLocations;
 import io.metastore.continuous.Verification;
 import io.metastore.continuous.WorkDirectory;
+import io.metastore.copy.AgentLog;
 import io.metastore.feed.SegmentHeader;
+import io.metastore.feed.TenantRoll;
 import io.metastore.text.ExplainedFailure;
 import io.metastore.text.GoDuration;
 import io.metastore.text.Times;
@@ -68,7 +71,7 @@ public final class BackupVerifyCommand {
                         "Proves that a continuous backup can be restored.",
                         call -> new BackupVerifyCommand(call, "").run())
                 .explained(
-                        "It loads each base, replays the changes after it, and compares all keys with the next base. Without --tenant, it does so for each tenant that the agent backs up. The exit code is 1 if something is wrong. "
+                        "It loads each base, replays the changes after it, and compares all keys with the next base. Without --tenant, it does so for each tenant, also for removed ones. The exit code is 1 if something is wrong. "
                                 + LocationOptions.DESCRIPTION)
                 .with(
                         Flag.text(
@@ -84,14 +87,23 @@ public final class BackupVerifyCommand {
     private int run() {
         var options = new LocationOptions(flags);
         String place = flags.word(0);
-        List<String> problems = verify(options, place);
+        return options.use(
+                place,
+                (shelf, key) ->
+                        run(Catalog.read(options.open(shelf, key)), options.otherTenants(place)));
+    }
+
+    private int run(Catalog catalog, SortedMap<String, TenantLocations.State> others)
+            throws IOException {
+        List<String> problems = verify(catalog, Rolls.of(catalog.location().cluster(), null), true);
         Map<String, Object> summary = new TreeMap<>(Map.of("problems", problems));
         String age = age();
         if (newest != null) {
             summary.put("newest", newest.toString());
             summary.put("ageSeconds", ageSeconds);
         }
-        List<String> tenants = verifyTenants(options, place, problems);
+        List<String> tenants =
+                others.isEmpty() ? List.of() : verifyTenants(catalog, others, problems);
         if (!tenants.isEmpty()) {
             summary.put("tenants", tenants);
         }
@@ -136,8 +148,10 @@ public final class BackupVerifyCommand {
 
     /** Returns the tenants that it has looked at, and adds their problems. */
     private List<String> verifyTenants(
-            LocationOptions options, String place, List<String> problems) {
-        SortedMap<String, TenantLocations.State> tenants = options.otherTenants(place);
+            Catalog cluster,
+            SortedMap<String, TenantLocations.State> tenants,
+            List<String> problems)
+            throws IOException {
         Set<String> omitted =
                 Maps.filterValues(tenants, TenantLocations.State.OMITTED::equals).keySet();
         if (!omitted.isEmpty()) {
@@ -146,44 +160,44 @@ public final class BackupVerifyCommand {
                             "warning: the agent runs with --no-all-tenants, and leaves out "
                                     + TenantNames.some(omitted));
         }
-        Set<String> removed =
-                Maps.filterValues(tenants, TenantLocations.State.REMOVED::equals).keySet();
-        if (!removed.isEmpty()) {
-            context.console()
-                    .error(
-                            "not checked, because they have been removed or have moved; give --tenant: "
-                                    + TenantNames.some(removed));
-        }
-        List<String> kept =
-                List.copyOf(
-                        Maps.filterValues(tenants, TenantLocations.State.KEPT::equals).keySet());
-        for (String tenant : kept) {
+        TenantRoll roll = Rolls.of(cluster, null);
+        Map<String, TenantInfo> listed = roll == null ? Map.of() : Rolls.byName(roll);
+        List<String> verified = new ArrayList<>();
+        for (String tenant : tenants.keySet()) {
+            boolean kept = tenants.get(tenant) == TenantLocations.State.KEPT;
+            // One without data has no backup of its own, and needs none.
+            boolean needed =
+                    kept && (!listed.containsKey(tenant) || listed.get(tenant).getRevision() > 1);
             var own = new BackupVerifyCommand(call, "tenant %s: ".formatted(tenant));
             try {
-                own.verify(options, TenantLocations.of(place, tenant))
-                        .forEach(problem -> problems.add(own.label + problem));
-            } catch (ExplainedFailure e) {
-                problems.add(own.label + e.getMessage());
+                if (needed || TenantLocations.has(cluster.location().shelf(), tenant)) {
+                    verified.add(tenant);
+                    own.verify(Catalog.read(cluster.location().ofTenant(tenant)), roll, needed)
+                            .forEach(problem -> problems.add(own.label + problem));
+                }
+            } catch (IOException | ExplainedFailure e) {
+                problems.add(own.label + AgentLog.reason(e));
             }
         }
-        return kept;
+        return verified;
     }
 
-    /** Returns the problems of one location. */
-    private List<String> verify(LocationOptions options, String place) {
+    /**
+     * Returns the problems of one location.
+     *
+     * @param roll the newest one of its cluster, if it is that of a tenant
+     * @param needed whether it must have a recent point
+     */
+    private List<String> verify(Catalog catalog, @Nullable TenantRoll roll, boolean needed)
+            throws IOException {
         Duration allowed = flags.isGiven("max-age") ? FlagDuration.of(flags, "max-age") : null;
-        List<String> problems =
-                options.use(place, (shelf, key) -> verify(Catalog.read(Location.open(shelf, key))));
-        if (newest != null && allowed != null && Math.abs(ageSeconds) > allowed.toSeconds()) {
-            problems.add("the %s; --max-age is %s".formatted(age(), flags.text("max-age")));
-        }
-        return problems;
-    }
-
-    private List<String> verify(Catalog catalog) throws IOException {
         if (!catalog.chapters().isEmpty()) {
             SegmentHeader last = catalog.chapters().get(catalog.chapters().size() - 1);
-            newest = RestorePoint.secondBefore(last.getLastMark().getTimeMillis());
+            newest =
+                    RestorePoint.secondBefore(
+                            Math.max(
+                                    last.getLastMark().getTimeMillis(),
+                                    Rolls.idleUntil(last, roll)));
             ageSeconds = Duration.between(newest, Instant.now()).toSeconds();
         }
         try (WorkDirectory room = WorkOption.open(flags);
@@ -202,8 +216,14 @@ public final class BackupVerifyCommand {
                 .map(Verification.Result::problem)
                 .filter(text -> !text.isEmpty() && !problems.contains(text))
                 .forEach(problems::add);
-        if (problems.isEmpty() && results.isEmpty()) {
+        if (needed && problems.isEmpty() && results.isEmpty()) {
             problems.add("there is no base yet");
+        }
+        if (needed
+                && newest != null
+                && allowed != null
+                && Math.abs(ageSeconds) > allowed.toSeconds()) {
+            problems.add("the %s; --max-age is %s".formatted(age(), flags.text("max-age")));
         }
         return problems;
     }

@@ -1,21 +1,19 @@
 package io.metastore.cli.tool.snapshot;
 
-import io.metastore.api.TenantNames;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.continuous.Catalog;
+import io.metastore.continuous.ClusterPoint;
 import io.metastore.continuous.Location;
-import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
-import io.metastore.continuous.Shelf;
-import io.metastore.continuous.TenantLocations;
+import io.metastore.copy.SystemHost;
 import io.metastore.datadir.RestoredDirectory;
 import io.metastore.datadir.RestoredState;
 import io.metastore.feed.RevisionJump;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +47,7 @@ final class ContinuousRestore {
             throws IOException {
         Catalog catalog = Catalog.read(location);
         RestorePoint point = wanted.find(catalog, context.console());
-        warnOfTenants(location.shelf());
+
         point.lackOfUsers().ifPresent(lack -> wanted.warn(lack, context.console()));
         exactUsers = point.lackOfUsers().isEmpty();
         revision = point.revision();
@@ -60,7 +58,8 @@ final class ContinuousRestore {
                     "all members must be restored to the same point, and this one moves; use "
                             + fixed);
         }
-        long highest = catalog.head().header().getHighestRevision();
+        ClusterPoint all = settled(catalog, point);
+        long highest = all.highestRevision();
         bump = givenBump == null ? RevisionJump.from(highest) - revision : givenBump;
         if (bump > 0 && bump <= highest - revision) {
             context.console()
@@ -69,37 +68,39 @@ final class ContinuousRestore {
                                     .formatted(highest));
         }
         try (var shown = new ReplayProgress(context)) {
-            return fresh.create(
-                    room -> new Replay(catalog, point, room, shown.watchers()),
-                    new RestoreOptions(false, bump),
-                    disableAuth);
+            RestoredState restored =
+                    fresh.create(
+                            room ->
+                                    (engine, options) ->
+                                            all.load(engine, options, room, shown.watchers()),
+                            new RestoreOptions(false, bump),
+                            disableAuth);
+            shown.clear();
+            all.warnings().forEach(lack -> wanted.warn(lack, context.console()));
+            return restored;
         }
     }
 
-    private void warnOfTenants(Shelf shelf) throws IOException {
-        List<String> kept = new ArrayList<>();
-        List<String> missing = new ArrayList<>();
-        for (Map.Entry<String, TenantLocations.State> tenant :
-                TenantLocations.in(shelf).entrySet()) {
-            boolean removed = tenant.getValue() == TenantLocations.State.REMOVED;
-            if (TenantLocations.has(shelf, tenant.getKey())) {
-                kept.add(tenant.getKey() + (removed ? " (removed)" : ""));
-            } else if (!removed) {
-                missing.add(tenant.getKey());
-            }
+    /**
+     * The segments of tenants come later than that of their cluster, and all members must find the
+     * same ones.
+     */
+    private ClusterPoint settled(Catalog catalog, RestorePoint point) throws IOException {
+        var first = new ClusterPoint(catalog, point, wanted.chosen(), !wanted.areGiven());
+        long patience = 2 * catalog.head().header().getIntervalMillis() + 2000;
+        long restMillis = Duration.between(Instant.now(), first.time()).toMillis() + patience;
+        if (!severalMembers || !first.hasTenants() || restMillis <= 0) {
+            return first;
         }
-        if (!kept.isEmpty()) {
-            wanted.warn(
-                    "this restores only the tenant default. Once the cluster runs, give each other one to metastore tenant add and metastore tenant restore: "
-                            + TenantNames.some(kept),
-                    context.console());
+        new SystemHost().sleep(Math.min(restMillis, patience));
+        var second =
+                new ClusterPoint(Catalog.read(catalog.location()), point, wanted.chosen(), false);
+        if (!second.time().equals(first.time())) {
+            throw new ToolUsageException(
+                    "all members must be restored to the same point, and the tenants of this one still move; stop the old cluster, or use --to-time "
+                            + first.time());
         }
-        if (!missing.isEmpty()) {
-            wanted.warn(
-                    "the cluster had tenants of which this backup has nothing: "
-                            + TenantNames.some(missing),
-                    context.console());
-        }
+        return second;
     }
 
     void describe(Map<String, Object> fields) {

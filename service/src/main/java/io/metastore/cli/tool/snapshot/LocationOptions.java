@@ -5,6 +5,7 @@ import io.metastore.backup.BackupReader;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.GoBoolean;
 import io.metastore.cli.tool.BackupFlags;
+import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.TenantCalls;
@@ -98,7 +99,7 @@ public final class LocationOptions {
 
     /** Opens a location, and explains errors to users. */
     public <T> T use(String location, Use<T> use) {
-        try (Shelf shelf = shelf(ofTenant(location))) {
+        try (Shelf shelf = shelf(location)) {
             return use.of(shelf, key());
         } catch (IOException e) {
             throw new ToolFailure(location + ": " + Reasons.of(e), e);
@@ -112,21 +113,27 @@ public final class LocationOptions {
         }
     }
 
-    /** The location of the tenant, if this one is that of its cluster. */
-    public String ofTenant(String location) throws IOException {
-        if (tenant.isEmpty() || tenant.equals(TenantNames.DEFAULT)) {
-            return location;
+    /** Opens the location of the tenant, if this one is that of its cluster. */
+    public Location open(Shelf shelf, @Nullable BackupKey key) throws IOException {
+        Set<String> known =
+                tenant.isEmpty() || tenant.equals(TenantNames.DEFAULT)
+                        ? Set.of()
+                        : TenantLocations.in(shelf).keySet();
+        if (!known.isEmpty() && !known.contains(tenant) && !TenantLocations.has(shelf, tenant)) {
+            throw new ToolFailure(
+                    "%s has no tenant %s, but default, %s"
+                            .formatted(shelf.show(""), tenant, TenantNames.some(known)));
         }
-        try (Shelf shelf = shelf(location)) {
-            Set<String> known = TenantLocations.in(shelf).keySet();
-            if (!known.isEmpty()
-                    && !known.contains(tenant)
-                    && !TenantLocations.has(shelf, tenant)) {
-                throw new ToolFailure(
-                        "%s has no tenant %s, but default, %s"
-                                .formatted(location, tenant, TenantNames.some(known)));
-            }
-            return known.isEmpty() ? location : TenantLocations.of(location, tenant);
+        return known.isEmpty() ? Location.open(shelf, key) : Location.ofTenant(shelf, key, tenant);
+    }
+
+    /** Says that a command without {@code --tenant} leaves the others out. */
+    void noteOtherTenants(String location, Console console) {
+        Set<String> others = otherTenants(location).keySet();
+        if (!others.isEmpty()) {
+            console.error(
+                    "this is the tenant default, and --tenant shows another: "
+                            + TenantNames.some(others));
         }
     }
 

@@ -50,6 +50,7 @@ final class PointOptions {
     private @Nullable String time;
     private @Nullable Long revision;
     private @Nullable Point given;
+    private @Nullable Instant chosen;
 
     PointOptions(Arguments flags) {
         before = flags.orNull("before");
@@ -74,6 +75,11 @@ final class PointOptions {
 
     List<String> warnings() {
         return warnings;
+    }
+
+    /** The time by which the point was found, if any. */
+    @Nullable Instant chosen() {
+        return chosen;
     }
 
     boolean areGiven() {
@@ -101,6 +107,7 @@ final class PointOptions {
                             : "use only one of --before, --at and --rev");
         }
         Instant instant = instant();
+        chosen = instant;
         var search = new PointSearch(catalog, timeline);
         Point named = named();
         if (named != null && named.second() == null) {

@@ -16,7 +16,6 @@ import io.metastore.cli.tool.Progress;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
-import io.metastore.continuous.Location;
 import io.metastore.datadir.NewMember;
 import io.metastore.datadir.RestoredDirectory;
 import io.metastore.datadir.RestoredState;
@@ -74,7 +73,7 @@ public final class SnapshotRestoreCommand {
 """
 The source is a snapshot of MetaStore or of etcd 3.4 to 3.7, the location of a continuous backup, or the data directory of any stopped member of etcd 3.5 to 3.7, even one that was killed. It is not changed. A snapshot at s3://bucket/key is first downloaded to the parent of the new data directory.
 Run this command once for each new member, with the same source, --initial-cluster and token, but a different --name. The new cluster gets its own ID, so members of the old cluster cannot join it by mistake.
-From a continuous backup (see backup run), it restores any time or revision. It then raises the revision by default, above that of all timelines.""")
+From a continuous backup (see backup run), it restores any time or revision, with all tenants. It then raises the revision by default, above that of all timelines.""")
                 .with(
                         Flag.text(
                                 "data-dir",
@@ -150,6 +149,12 @@ From a continuous backup (see backup run), it restores any time or revision. It 
         }
         print(created, target, restored);
         warnOfAlarms(restored.alarms());
+        if (continuous == null && !restored.awaiting().isEmpty()) {
+            context.console()
+                    .error(
+                            "warning: these tenants had no data when the snapshot was saved, and serve nobody until metastore tenant restore or a follower gives them some: "
+                                    + String.join(", ", restored.awaiting()));
+        }
         return ExitCode.OK;
     }
 
@@ -177,7 +182,7 @@ From a continuous backup (see backup run), it restores any time or revision. It 
                     place,
                     (shelf, key) ->
                             restore.run(
-                                    Location.open(shelf, key), fresh, flags.isOn("disable-auth")));
+                                    location.open(shelf, key), fresh, flags.isOn("disable-auth")));
         }
     }
 
@@ -267,6 +272,7 @@ From a continuous backup (see backup run), it restores any time or revision. It 
             fields.put("totalKey", restored.keys());
             if (restored.tenants() > 0) {
                 fields.put("tenants", restored.tenants());
+                fields.put("awaitingData", restored.awaiting());
             }
             if (etcd != null) {
                 fields.put("etcdIndex", etcd.position().index());
@@ -290,8 +296,10 @@ From a continuous backup (see backup run), it restores any time or revision. It 
         if (restored.tenants() > 0) {
             context.console()
                     .print(
-                            "Tenants besides that: %d, with their keys, host names, authorities and limits.%n"
-                                    .formatted(restored.tenants()));
+                            "Tenants besides that: %d, of which %d have their data.%n"
+                                    .formatted(
+                                            restored.tenants(),
+                                            restored.tenants() - restored.awaiting().size()));
         }
         if (etcd != null) {
             printEnd(etcd);

@@ -1,9 +1,13 @@
 package io.metastore.cli.tool.snapshot;
 
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.TenantNames;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
+import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantsGrpc;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
@@ -21,11 +25,13 @@ import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.transfer.ReceivedSnapshot;
 import io.metastore.cli.tool.transfer.SnapshotTarget;
 import io.metastore.continuous.BackupKey;
+import io.metastore.copy.Site;
 import io.metastore.s3.ObjectStoreException;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Saves a snapshot of a running cluster to a file or to S3. */
@@ -77,11 +83,39 @@ public final class SnapshotSaveCommand {
                                 + " already exists; choose another name or use --force to overwrite"
                                 + " it");
             }
+            if (connection.tenant().isEmpty()) {
+                warnOfLoading(connection, member);
+            }
             return save(member, target);
         } catch (ObjectStoreException e) {
             throw new ToolFailure("cannot write " + e.getMessage(), e);
         } catch (IOException e) {
             throw new ToolFailure("cannot write " + place + ": " + Reasons.of(e), e);
+        }
+    }
+
+    private void warnOfLoading(ConnectionOptions options, Connection member) {
+        try {
+            List<String> names =
+                    options
+                            .limited(TenantsGrpc.newBlockingStub(member.channel()))
+                            .listTenants(ListTenantsRequest.newBuilder().setBrief(true).build())
+                            .getTenantsList()
+                            .stream()
+                            .filter(
+                                    tenant ->
+                                            tenant.getMode().equals("loading")
+                                                    && Site.isResident(tenant))
+                            .map(TenantInfo::getName)
+                            .toList();
+            if (!names.isEmpty()) {
+                context.console()
+                        .error(
+                                "warning: the snapshot has no data of these tenants, which are waiting for it or loading it: "
+                                        + TenantNames.some(names));
+            }
+        } catch (StatusRuntimeException noList) {
+            // It has no tenants, or the request for the snapshot fails too.
         }
     }
 

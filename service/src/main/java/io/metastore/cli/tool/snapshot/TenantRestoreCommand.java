@@ -5,11 +5,14 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantNames;
 import io.metastore.api.etcdserverpb.ResponseHeader;
+import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.BeginTenantRestoreRequest;
 import io.metastore.api.tenant.FinishTenantRestoreRequest;
+import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.api.tenant.RemoveTenantRequest;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantResponse;
+import io.metastore.api.tenant.TenantSettings;
 import io.metastore.backup.BackupReader;
 import io.metastore.backup.BaseSteps;
 import io.metastore.cli.command.Command;
@@ -27,13 +30,15 @@ import io.metastore.cli.tool.connection.TenantCalls;
 import io.metastore.cli.tool.tenant.TenantCommands;
 import io.metastore.cli.tool.tenant.TenantText;
 import io.metastore.continuous.Catalog;
-import io.metastore.continuous.Location;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
+import io.metastore.continuous.Rolls;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.Site;
-import io.metastore.copy.follower.Epoch;
 import io.metastore.copy.follower.FirstCopy;
+import io.metastore.copy.follower.Patience;
+import io.metastore.feed.RevisionJump;
+import io.metastore.feed.TenantRoll;
 import io.metastore.s3.ObjectLocation;
 import io.metastore.text.ByteSize;
 import io.metastore.text.ExplainedFailure;
@@ -41,8 +46,8 @@ import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the data of one tenant with that of a backup. The backup is loaded into a copy beside
@@ -59,6 +64,12 @@ public final class TenantRestoreCommand {
     private final String sourceTenant;
     private final LocationOptions location;
     private final PointOptions point;
+
+    /** Null if it is missing. */
+    private @Nullable TenantInfo existing;
+
+    /** Those in the backup; empty if it has none. */
+    private TenantSettings settings = TenantSettings.getDefaultInstance();
 
     private TenantRestoreCommand(Invocation call) {
         this.call = call;
@@ -80,8 +91,8 @@ public final class TenantRestoreCommand {
                 .explained(
                         """
                         The source is a snapshot of MetaStore or etcd, or a continuous backup. Of the backup of a whole cluster, \
-                        it takes the tenant with the same name. The tenant must exist, and keeps its host names, authorities and limits; \
-                        keys, leases, users and indexes become those of the backup.
+                        it takes the tenant with the same name. Keys, leases, users and indexes become those of the backup. \
+                        An existing tenant keeps its host names, authorities and limits. A missing one gets those of the backup, and serves nobody until it is loaded.
 
                         The tenant serves its old data until the last step. Then its clients connect again and find a much higher revision, \
                         so that watchers start over. Until then, the cluster needs room for both. It asks first, unless the tenant is empty.""")
@@ -99,18 +110,30 @@ public final class TenantRestoreCommand {
                         "# From a continuous backup, as it was just before a time:",
                         "tenant restore acme s3://backups/prod --before 09:41:07",
                         "# Beside the original, to look at it first:",
-                        "tenant add acme-old",
                         "tenant restore acme-old s3://backups/prod --from-tenant acme --before 09:41:07");
     }
 
     private int run() {
-        TenantInfo tenant = TenantCommands.get(call).getTenant();
-        if (!TenantFacts.isPrimary(tenant)) {
+        existing =
+                TenantCommands.send(
+                                call,
+                                tenants ->
+                                        tenants.listTenants(
+                                                ListTenantsRequest.newBuilder()
+                                                        .setBrief(true)
+                                                        .build()))
+                        .getTenantsList()
+                        .stream()
+                        .filter(tenant -> tenant.getName().equals(name))
+                        .findFirst()
+                        .orElse(null);
+        if (existing != null && !TenantFacts.isPrimary(existing) && !existing.getAwaitsData()) {
             throw new ToolFailure("%s is a standby; promote it first".formatted(name));
         }
         try (WorkDirectory work = WorkOption.open(flags);
                 var unused = new ExitHook(work::close);
                 BaseSteps base = open(work.path())) {
+            TenantInfo tenant = existing == null ? create() : existing;
             long quota = tenant.getSettings().getLimits().getQuotaBytes();
             if (base.bytes() >= quota) {
                 throw new ToolFailure(
@@ -145,6 +168,30 @@ public final class TenantRestoreCommand {
         }
     }
 
+    /** Under another name, it stands beside the original, and must not take its clients. */
+    private TenantInfo create() {
+        TenantSettings.Builder given =
+                sourceTenant.equals(name)
+                        ? settings.toBuilder()
+                        : TenantSettings.newBuilder().setLimits(settings.getLimits());
+        // The quota was granted before.
+        var request =
+                AddTenantRequest.newBuilder()
+                        .setName(name)
+                        .setSettings(given.setCopied(true))
+                        .setAwaitsData(true)
+                        .setOvercommit(true)
+                        .build();
+        TenantResponse added = TenantCommands.send(call, tenants -> tenants.addTenant(request));
+        if (!settings.hasLimits()) {
+            call.console()
+                    .error(
+                            "warning: the backup has no host names, authorities or limits; give them with metastore tenant set");
+        }
+        added.getWarningsList().forEach(warning -> call.console().error("warning: " + warning));
+        return added.getTenant();
+    }
+
     private BaseSteps open(Path room) {
         if (point.areGiven()
                 || (!ObjectLocation.isMeant(place) && Files.isDirectory(Path.of(place)))) {
@@ -160,6 +207,7 @@ public final class TenantRestoreCommand {
                                     location.ofTenant(snapshot.open(room, location.key(), shown));
                             reader.verifyHash();
                             refuseDefault(own -> reader.hasMember(own.getMemberId()));
+                            settings = reader.settings();
                             return reader.steps();
                         }
                     });
@@ -175,13 +223,20 @@ public final class TenantRestoreCommand {
         return location.use(
                 place,
                 (shelf, key) -> {
-                    Catalog catalog = Catalog.read(Location.open(shelf, key));
+                    Catalog catalog = Catalog.read(location.open(shelf, key));
                     RestorePoint found = point.find(catalog, call.console());
                     refuseDefault(
                             own ->
                                     own.getClusterId()
                                             == found.chapter().getPosition().getClusterId());
                     refuseEmpty(found);
+                    TenantRoll roll =
+                            existing == null && catalog.location().isOfTenant()
+                                    ? Rolls.at(catalog, found, point.chosen())
+                                    : null;
+                    if (roll != null) {
+                        settings = roll.getTenants(0).getSettings();
+                    }
                     found.lackOfUsers().ifPresent(lack -> point.warn(lack, call.console()));
                     Path file = room.resolve("restored.db");
                     try (var shown = new ReplayProgress(call.context())) {
@@ -192,13 +247,19 @@ public final class TenantRestoreCommand {
                 });
     }
 
-    /** The agent backs up a tenant within seconds, also one that was added to be restored. */
+    /**
+     * The agent backs up a tenant from its first write on, also one that was added to be restored.
+     */
     private void refuseEmpty(RestorePoint found) {
         long timeline = found.chapter().getTimeline();
-        if (!point.areGiven() && found.revision() == 1 && timeline > 1) {
+        boolean added =
+                existing != null
+                        && existing.getClusterId() == found.chapter().getPosition().getClusterId()
+                        && found.revision() < RevisionJump.SIZE;
+        if (!point.areGiven() && (found.revision() == 1 || added) && timeline > 1) {
             throw new ToolFailure(
-                    "the newest point is that of an empty tenant. For the data from before it was added, give --timeline %d; see metastore backup list"
-                            .formatted(timeline - 1));
+                    "the newest point is that of a tenant that was added empty. For the data from before that, give --timeline %d, and otherwise --timeline %d; see metastore backup list"
+                            .formatted(timeline - 1, timeline));
         }
     }
 
@@ -230,7 +291,7 @@ public final class TenantRestoreCommand {
                 FirstCopy.load(
                         target,
                         base,
-                        observer(),
+                        new Patience(FAILURES_MAX),
                         bytes -> shown.at("loading:", bytes, base.bytes()));
             }
             var finish =
@@ -240,28 +301,19 @@ public final class TenantRestoreCommand {
             return TenantCommands.send(
                     call, tenants -> tenants.finishTenantRestore(finish.build()));
         } catch (ExplainedFailure e) {
-            return afterFailure(copy, e);
+            boolean full =
+                    e.getCause() instanceof StatusRuntimeException sent
+                            && EtcdError.NO_SPACE
+                                    .message()
+                                    .equals(sent.getStatus().getDescription());
+            return afterFailure(
+                    copy,
+                    full
+                            ? new ExplainedFailure(
+                                    "the backup does not fit into the quota of the tenant, or beside it into that of the cluster",
+                                    e)
+                            : e);
         }
-    }
-
-    private static Epoch.Observer observer() {
-        var failures = new AtomicInteger();
-        return failure -> {
-            String reason =
-                    failure.getCause() instanceof StatusRuntimeException sent
-                            ? String.valueOf(sent.getStatus().getDescription())
-                            : "";
-            if (reason.equals(EtcdError.NO_SPACE.message())) {
-                throw new ExplainedFailure(
-                        "the backup does not fit into the quota of the tenant, or beside it into that of the cluster",
-                        failure);
-            }
-            // A low rate only makes it slow.
-            if (!reason.equals(EtcdError.TENANT_WRITES.message())
-                    && failures.incrementAndGet() > FAILURES_MAX) {
-                throw failure;
-            }
-        };
     }
 
     /**
@@ -281,7 +333,13 @@ public final class TenantRestoreCommand {
         }
         if (now.getTenant().getClusterId() != copy.getClusterId()) {
             throw new ToolFailure(
-                    "%s. The tenant %s is unchanged".formatted(failure.getMessage(), name),
+                    "%s. The tenant %s %s"
+                            .formatted(
+                                    failure.getMessage(),
+                                    name,
+                                    now.getTenant().getAwaitsData()
+                                            ? "still awaits its data"
+                                            : "is unchanged"),
                     failure);
         }
         return now;

@@ -16,7 +16,6 @@ import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.continuous.Catalog;
-import io.metastore.continuous.Location;
 import io.metastore.continuous.LocationException;
 import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.Replay;
@@ -45,11 +44,12 @@ public final class UndoBackups implements Backups {
     }
 
     private static int use(Invocation call, Use use) {
+        var options = new LocationOptions(call.arguments());
+        String place = call.arguments().text("backup");
         try {
-            return new LocationOptions(call.arguments())
-                    .use(
-                            call.arguments().text("backup"),
-                            (shelf, key) -> use.of(Catalog.read(Location.open(shelf, key))));
+            options.noteOtherTenants(place, call.console());
+            return options.use(
+                    place, (shelf, key) -> use.of(Catalog.read(options.open(shelf, key))));
         } catch (ToolFailure e) {
             throw new CommandFailure(ExitCodes.ERROR, String.valueOf(e.getMessage()));
         }

@@ -12,7 +12,6 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.AgentOptions;
 import io.metastore.cli.tool.snapshot.LocationOptions;
 import io.metastore.cli.tool.snapshot.WorkOption;
-import io.metastore.continuous.Location;
 import io.metastore.continuous.Shelf;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.AgentLog;
@@ -20,11 +19,13 @@ import io.metastore.copy.EachTenant;
 import io.metastore.copy.StatusServer;
 import io.metastore.copy.follower.Follower;
 import io.metastore.copy.follower.FollowerStatus;
+import io.metastore.copy.follower.TenantFollowers;
 import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CancellationException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the follower of a standby. */
@@ -66,26 +67,35 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
         var running = new AgentOptions(flags);
 
         long spoolBytes = running.spoolBytes();
+        boolean all = AllTenants.areWanted(flags);
+        if (all && !flags.text("from-tenant").isEmpty()) {
+            throw new ToolUsageException("--all-tenants excludes --from-tenant");
+        }
         try (Sites sites = Sites.of(flags);
-                var opened = new OpenedBackup(flags, sites.from().tenant());
+                Shelf shelf =
+                        flags.text("backup").isEmpty()
+                                ? null
+                                : new LocationOptions(flags, "").shelf(flags.text("backup"));
                 WorkDirectory directory = WorkOption.open(flags);
                 var unused = new ExitHook(directory::close)) {
             AgentLog log = AgentOptions.log(sites.source(), call.console());
             var status = new FollowerStatus(sites.source().host(), log, spoolBytes);
-            try (var tenants = new EachTenant(sites.source(), status, log, "metastore_follower_");
+            Function<String, Follower.Backup> backups =
+                    tenant -> backup(new LocationOptions(flags, tenant), shelf);
+            try (var standbys =
+                            new TenantFollowers(
+                                    sites.target(),
+                                    status,
+                                    directory.path(),
+                                    all ? backups : null);
+                    var tenants =
+                            new EachTenant(sites.source(), status, log, "metastore_follower_");
                     StatusServer unusedServer = running.serve(tenants, log)) {
-                if (flags.isOn("all-tenants")) {
-                    if (!(sites.from().tenant() + sites.to().tenant()).isEmpty()) {
-                        throw new ToolUsageException(
-                                "--all-tenants excludes --tenant and --from-tenant");
-                    }
-                    tenants.start(
-                            false,
-                            tenant -> new TenantStandby(sites, tenant, call, directory.path()));
-                } else if (sites.from().tenant().isEmpty()) {
-                    tenants.warn("the standby gets none of them without --all-tenants");
+                if ((sites.from().tenant() + sites.to().tenant()).isEmpty()) {
+                    tenants.start(standbys);
                 }
-                opened.check(log);
+                Follower.Backup opened = backups.apply(sites.from().tenant());
+                check(opened, log);
                 var follower =
                         new Follower(
                                 sites.source(), sites.target(), opened, directory.path(), status);
@@ -95,7 +105,7 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
                 if (!follower.run()) {
                     return BROKEN;
                 }
-                tenants.awaitAll();
+                standbys.awaitPromotions();
                 return ExitCode.OK;
             }
         } catch (IOException e) {
@@ -105,48 +115,16 @@ Exits with 0 after a promotion, and with 3 if revisions are missing for good."""
         }
     }
 
-    /** The location of {@code --backup}. */
-    static final class OpenedBackup implements Follower.Backup, AutoCloseable {
-        private final LocationOptions location;
-        private final String name;
-        private @Nullable Shelf shelf;
+    private static Follower.Backup backup(LocationOptions options, @Nullable Shelf shelf) {
+        return () -> shelf == null ? null : options.open(shelf, options.key());
+    }
 
-        /**
-         * @param tenant that of the source; empty for the cluster itself
-         */
-        OpenedBackup(Arguments flags, String tenant) {
-            location = new LocationOptions(flags, tenant);
-            name = flags.text("backup");
-            shelf = name.isEmpty() ? null : location.shelf(name);
-        }
-
-        /** A wrong key should show now, but a location that is away must not stop the follower. */
-        void check(AgentLog log) {
-            try {
-                var unused = open();
-            } catch (IOException | UncheckedIOException | ExplainedFailure e) {
-                log.failed("read --backup", e);
-            }
-        }
-
-        @Override
-        public @Nullable Location open() throws IOException {
-            if (shelf == null) {
-                return null;
-            }
-            String own = location.ofTenant(name);
-            if (!own.equals(name)) {
-                shelf.close();
-                shelf = location.shelf(own);
-            }
-            return Location.open(shelf, location.key());
-        }
-
-        @Override
-        public void close() {
-            if (shelf != null) {
-                shelf.close();
-            }
+    /** A wrong key should show now, but a location that is away must not stop the follower. */
+    private static void check(Follower.Backup backup, AgentLog log) {
+        try {
+            var unused = backup.open();
+        } catch (IOException | UncheckedIOException | ExplainedFailure e) {
+            log.failed("read --backup", e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.metastore.cli.tool.standby;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.TenantNames;
 import io.metastore.api.admin.Promotion;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyStatusResponse;
@@ -24,6 +25,7 @@ import io.metastore.copy.Site;
 import io.metastore.copy.feed.PastEvents;
 import io.metastore.copy.follower.Promotions;
 import io.metastore.text.ControlCharacters;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,10 +39,15 @@ final class LostCommand {
     private final Arguments flags;
     private final boolean events;
     private final long after;
+
+    /** Named in each line; empty without {@code --all-tenants}. */
+    private final String tenant;
+
     private long keys;
     private long deletions;
 
-    private LostCommand(Invocation call) {
+    private LostCommand(Invocation call, String tenant) {
+        this.tenant = tenant;
         context = call.context();
         flags = call.arguments();
         events = flags.isOn("events");
@@ -52,10 +59,11 @@ final class LostCommand {
                         "lost",
                         "",
                         "Prints the keys that an old primary has and its successor lacks.",
-                        call -> new LostCommand(call).run())
+                        StandbyCommands.waiting(LostCommand::run))
                 .explained(
                         "These are the keys that --from wrote after the last revision that reached --endpoints. The lines are those of export. The old primary needs no majority, and is not changed.")
                 .with(
+                        AllTenants.FLAG,
                         Flag.bool(
                                 "events",
                                 "Print every change of a key with its revision, deletions too. Needs the history."),
@@ -70,58 +78,93 @@ final class LostCommand {
                         "import --overwrite --endpoints new:2379 < lost.json");
     }
 
-    private int run() {
+    private static int run(Invocation call) throws InterruptedException {
+        try (Sites sites = Sites.of(call.arguments())) {
+            if (!AllTenants.areWanted(call.arguments())) {
+                AllTenants.noteLeftOut(
+                        sites.source(), sites.from(), call.console(), tenant -> true);
+                return new LostCommand(call, "").run(sites);
+            }
+            if (call.arguments().isGiven("after-revision")) {
+                throw new ToolUsageException(
+                        "--all-tenants excludes --after-revision, because each tenant has its own revisions");
+            }
+            try (Sites shared = sites.sharing()) {
+                List<String> names =
+                        new ArrayList<>(AllTenants.of(shared.source(), call.console()));
+                names.add(TenantNames.DEFAULT);
+                return AllTenants.run(
+                        names,
+                        call.console(),
+                        (name, unused) -> new LostCommand(call, name).run(shared.inTenant(name)));
+            }
+        }
+    }
+
+    /** With a tenant, import rejects the line, and so cannot write it to the wrong one. */
+    private void print(String line) {
+        context.console()
+                .out()
+                .print(
+                        tenant.isEmpty()
+                                ? line
+                                : "{\"tenant\":\"%s\",\"lost\":%s}\n"
+                                        .formatted(tenant, line.strip()));
+    }
+
+    private int run(Sites sites) {
         if (after < 0) {
             throw new ToolUsageException("--after-revision must be positive");
         }
-        try (Sites sites = Sites.of(flags)) {
-            Site old = sites.source();
-            ResponseHeader now = old.memberStatus().getHeader();
-            long common = after > 0 ? after : promotedAt(sites, now.getClusterId());
-            if (after > 0 && isSuccessor(old)) {
-                throw new ToolFailure(
-                        "%s is the cluster that was promoted at revision %d; --from names the old primary"
-                                .formatted(old, after));
-            }
-            long last = now.getRevision();
-            note("changes of users and roles are not shown");
-            boolean agree = after > 0 || agree(sites, common, last);
-            if (last <= common) {
-                note(
-                        "%s: %s is at revision %d"
-                                .formatted(
-                                        agree ? "no key is lost" : "no later key is lost",
-                                        old,
-                                        last));
-                return ExitCode.OK;
-            }
-            boolean history = PastEvents.read(old, common + 1, last, this::event);
-            if (events && !history) {
-                throw new ToolFailure(
-                        "%s has compacted these revisions; leave out --events to get the keys"
-                                .formatted(old));
-            }
-            if (!events) {
-                printKeys(old, common, last);
-            }
-            if (context.console().out().checkError()) {
-                throw new ToolFailure("cannot write to standard output");
-            }
-            String deleted =
-                    history
-                            ? deletions
-                                    + " deletions"
-                                    + (events || deletions == 0 ? "" : ", which --events shows")
-                            : "deletions that have been compacted are unknown";
-            note(
-                    "revisions %d to %d: %d %s; %s"
-                            .formatted(common + 1, last, keys, events ? "puts" : "keys", deleted));
+        Site old = sites.source();
+        ResponseHeader now = old.memberStatus().getHeader();
+        long common = after > 0 ? after : promotedAt(sites, now.getClusterId());
+        if (after > 0 && isSuccessor(old)) {
+            throw new ToolFailure(
+                    "%s is the cluster that was promoted at revision %d; --from names the old primary"
+                            .formatted(old, after));
         }
+        long last = now.getRevision();
+        if (tenant.isEmpty() || tenant.equals(TenantNames.DEFAULT)) {
+            note("changes of users and roles are not shown");
+        }
+        boolean agree = after > 0 || agree(sites, common, last);
+        if (last <= common) {
+            note(
+                    "%s: %s is at revision %d"
+                            .formatted(
+                                    agree ? "no key is lost" : "no later key is lost", old, last));
+            return ExitCode.OK;
+        }
+        boolean history = PastEvents.read(old, common + 1, last, this::event);
+        if (events && !history) {
+            throw new ToolFailure(
+                    "%s has compacted these revisions; leave out --events to get the keys"
+                            .formatted(old));
+        }
+        if (!events) {
+            printKeys(old, common, last);
+        }
+        if (context.console().out().checkError()) {
+            throw new ToolFailure("cannot write to standard output");
+        }
+        String deleted =
+                history
+                        ? deletions
+                                + " deletions"
+                                + (events || deletions == 0 ? "" : ", which --events shows")
+                        : "deletions that have been compacted are unknown";
+        note(
+                "revisions %d to %d: %d %s; %s"
+                        .formatted(common + 1, last, keys, events ? "puts" : "keys", deleted));
         return ExitCode.OK;
     }
 
     private void note(String line) {
-        context.console().err().printf("%s%n", line).flush();
+        context.console()
+                .err()
+                .printf("%s%s%n", tenant.isEmpty() ? "" : "tenant " + tenant + ": ", line)
+                .flush();
     }
 
     private boolean isSuccessor(Site site) {
@@ -157,7 +200,7 @@ final class LostCommand {
                 line.put("value", event.getKv().getValue());
                 keys++;
             }
-            context.console().out().print(GoJson.readableLine(line));
+            print(GoJson.readableLine(line));
         }
     }
 
@@ -208,7 +251,7 @@ final class LostCommand {
             for (KeyValue key : page) {
                 if (key.getModRevision() > common) {
                     KeyValue version = range(old, at.setKey(key.getKey()).build()).getKvs(0);
-                    context.console().out().print(FileCommands.line(version));
+                    print(FileCommands.line(version));
                     keys++;
                 }
             }

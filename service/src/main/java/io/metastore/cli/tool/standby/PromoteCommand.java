@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.standby;
 
+import io.metastore.api.TenantFacts;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
@@ -8,6 +9,7 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
@@ -20,6 +22,7 @@ import io.metastore.text.ExplainedFailure;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /** {@code standby promote}. */
@@ -29,13 +32,15 @@ final class PromoteCommand {
 
     private final ToolContext context;
     private final Arguments flags;
-    private final ConnectionOptions cluster;
     private final boolean twoPrimaries;
+
+    /** Addresses at which nothing runs. They are not asked again for each tenant. */
+    private final Set<String> gone = ConcurrentHashMap.newKeySet();
 
     private PromoteCommand(Invocation call) {
         context = call.context();
         flags = call.arguments();
-        cluster = ConnectionOptions.of(flags);
+
         twoPrimaries = flags.isOn("allow-two-primaries");
     }
 
@@ -48,6 +53,7 @@ final class PromoteCommand {
                 .explained(
                         "Changes that have not arrived are lost. The revision jumps ahead and is compacted, so clients read everything again. While the primary runs, use standby switch.")
                 .with(
+                        AllTenants.FLAG,
                         Flag.bool(
                                 "accept-data-loss",
                                 "Required: the last changes of the primary may be lost."),
@@ -65,49 +71,82 @@ final class PromoteCommand {
             throw new ToolUsageException(
                     "promote loses the changes that have not arrived, and cannot stop the old primary. Add --accept-data-loss, or use standby switch while the primary runs");
         }
-        try (var site = Members.site(cluster)) {
-            StandbyStatusResponse before = silent(site);
-            Sites.noteTenants(site, cluster, context.console());
-            if (before.getState().getMode() == Mode.PRIMARY) {
-                context.console().print(site + " is a primary already.\n");
-                return ExitCode.OK;
+        var cluster = ConnectionOptions.of(flags);
+        Console console = context.console();
+        boolean all = AllTenants.areWanted(flags);
+        try (Site site = Members.site(cluster);
+                Site shared = site.sharing()) {
+            if (!all) {
+                AllTenants.noteLeftOut(
+                        shared, cluster, console, tenant -> !TenantFacts.isPrimary(tenant));
             }
-            if (before.getState().getMode() == Mode.LOADING) {
-                throw new ToolFailure(
-                        "the cluster has not finished its first copy; restore a backup instead, or empty it with metastore standby cancel");
+            String missing = site.status().getState().getTenants().getMissing();
+            // First, so that nothing is promoted while the primary responds.
+            int exitCode = promote(site, cluster, console);
+            if (!missing.isEmpty()) {
+                console.error(
+                        "warning: these tenants of the old primary have no standby here; see metastore tenant restore: "
+                                + missing);
             }
-            if (!before.getState().getObstacle().isEmpty()) {
-                context.console()
-                        .error(
-                                "warning: the standby had ceased to follow: "
-                                        + before.getState().getObstacle());
+            if (!all) {
+                return exitCode;
             }
-            if (!twoPrimaries && before.getState().getMode() == Mode.STANDBY) {
-                requireNoPrimary(before.getState());
+            List<String> names = AllTenants.of(shared, console);
+            exitCode =
+                    AllTenants.run(
+                            names,
+                            console,
+                            (name, own) ->
+                                    promote(shared.inTenant(name), cluster.inTenant(name), own));
+            if (exitCode == ExitCode.OK) {
+                console.print(
+                        "All %d tenants besides default are primaries too. For them, add --all-tenants to standby lost.\n"
+                                .formatted(names.size()));
             }
-            StandbyStatusResponse after =
-                    site.changeMode(
-                            Site.change(Action.FORCE_PROMOTE, before)
-                                    .setAllowTwoPrimaries(twoPrimaries));
-            String old = after.getState().getPrimary();
-            context.console()
-                    .print(
-                            """
+            return missing.isEmpty() ? exitCode : ExitCode.FAILURE;
+        }
+    }
+
+    private int promote(Site site, ConnectionOptions cluster, Console console)
+            throws InterruptedException {
+        StandbyStatusResponse before = silent(site);
+        if (before.getState().getMode() == Mode.PRIMARY) {
+            console.print(site + " is a primary already.\n");
+            return ExitCode.OK;
+        }
+        if (before.getState().getMode() == Mode.LOADING) {
+            throw new ToolFailure(
+                    "the cluster has not finished its first copy; restore a backup instead, or empty it with metastore standby cancel");
+        }
+        if (!before.getState().getObstacle().isEmpty()) {
+            console.error(
+                    "warning: the standby had ceased to follow: "
+                            + before.getState().getObstacle());
+        }
+        if (!twoPrimaries && before.getState().getMode() == Mode.STANDBY) {
+            requireNoPrimary(cluster, before.getState());
+        }
+        StandbyStatusResponse after =
+                site.changeMode(
+                        Site.change(Action.FORCE_PROMOTE, before)
+                                .setAllowTwoPrimaries(twoPrimaries));
+        String old = after.getState().getPrimary();
+        console.print(
+                """
                                 %s is the primary, at revision %d. It has the changes of %s up to revision %d.
                                 Keep all clients away from the old primary: it takes writes if it returns. Then see what only it has, with your flags for %s:
                                   metastore standby lost --from %s --endpoints %s
                                 """
-                                    .formatted(
-                                            site,
-                                            after.getRevision(),
-                                            old,
-                                            after.getState().getPromotion().getRevision(),
-                                            cluster.tenant().isEmpty()
-                                                    ? "TLS and users"
-                                                    : "TLS, users, --from-tenant and --tenant",
-                                            old,
-                                            site));
-        }
+                        .formatted(
+                                site,
+                                after.getRevision(),
+                                old,
+                                after.getState().getPromotion().getRevision(),
+                                cluster.tenant().isEmpty()
+                                        ? "TLS and users"
+                                        : "TLS, users, --from-tenant and --tenant",
+                                old,
+                                site));
         return ExitCode.OK;
     }
 
@@ -126,20 +165,23 @@ final class PromoteCommand {
     }
 
     /** No data arrives from a running primary either, if no follower runs. */
-    private void requireNoPrimary(StandbyState state) {
+    private void requireNoPrimary(ConnectionOptions cluster, StandbyState state) {
         Set<String> urls = new LinkedHashSet<>(flags.list("from", url -> url));
         urls.addAll(List.of(state.getPrimary().split(",", -1)));
+        urls.removeAll(gone);
         for (String url : urls) {
-            ConnectionOptions there = optionsFor(Endpoint.parse(url));
+            ConnectionOptions there = optionsFor(cluster, Endpoint.parse(url));
             Probe probe = Probe.of(there, there.endpoints().get(0), state.getPrimaryClusterId());
-            if (probe.mayTakeWrites() && !isStandby(there)) {
+            if (!probe.isRunning()) {
+                gone.add(url);
+            } else if (probe.mayTakeWrites() && !isStandby(there)) {
                 throw stillResponds(url);
             }
         }
     }
 
     /** Whoever uses TLS does not want the password to go to a member without it. */
-    private ConnectionOptions optionsFor(Endpoint member) {
+    private static ConnectionOptions optionsFor(ConnectionOptions cluster, Endpoint member) {
         ConnectionOptions there = cluster.at(List.of(member));
         boolean exposed =
                 cluster.endpoints().get(0).usesTls() && !there.endpoints().get(0).usesTls();

@@ -5,6 +5,7 @@ import io.metastore.api.TenantNames;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.tool.Console;
+import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.connection.MemberDialer;
@@ -27,9 +28,21 @@ record Sites(Site source, Site target, ConnectionOptions from, ConnectionOptions
         return of(from, SourceOptions.target(flags, given));
     }
 
+    /** For {@link #inTenant}, so that all tenants use the same connections. */
+    Sites sharing() {
+        if (!from.tenant().isEmpty()) {
+            throw new ToolUsageException("--all-tenants excludes --from-tenant");
+        }
+        return new Sites(source.sharing(), target.sharing(), from, to);
+    }
+
     /** The same tenant in both clusters. */
     Sites inTenant(String name) {
-        return of(from.inTenant(name), to.inTenant(name));
+        return new Sites(
+                source.inTenant(name),
+                target.inTenant(name),
+                from.inTenant(name),
+                to.inTenant(name));
     }
 
     boolean isIntoTenant() {
@@ -42,19 +55,6 @@ record Sites(Site source, Site target, ConnectionOptions from, ConnectionOptions
                 + (from.tenant().isEmpty() ? "" : " --tenant " + from.tenant());
     }
 
-    /** Says that the tenants of the target stay what they are. */
-    static void noteTenants(Site target, ConnectionOptions options, Console console) {
-        int standbys =
-                List.of("", TenantNames.DEFAULT).contains(options.tenant())
-                        ? names(target, false).size()
-                        : 0;
-        if (standbys > 0) {
-            console.error(
-                    "warning: this concerns only the tenant default. %d other tenants are standbys there; repeat the command for each, with its name (docs/tenants.md)"
-                            .formatted(standbys));
-        }
-    }
-
     /** Says that a switch leaves tenants behind that have no standby. */
     void noteTenantsOfSource(Console console) {
         if (!(from.tenant() + to.tenant()).isEmpty()) {
@@ -62,15 +62,15 @@ record Sites(Site source, Site target, ConnectionOptions from, ConnectionOptions
         }
         Set<String> left = new TreeSet<>(names(source, true));
         names(target, false).forEach(left::remove);
-        if (!left.isEmpty()) {
-            console.error(
-                    "warning: these tenants stay at %s, because they have no standby (see standby follow --all-tenants): %s"
-                            .formatted(source, TenantNames.some(left)));
-        }
+        AllTenants.warn(
+                console,
+                "these tenants stay at %s, because they have no standby (see standby follow --all-tenants)"
+                        .formatted(source),
+                left);
     }
 
     private static List<String> names(Site cluster, boolean primaries) {
-        return cluster.tenants(true).stream()
+        return cluster.tenants().stream()
                 .filter(tenant -> TenantFacts.isPrimary(tenant) == primaries)
                 .map(TenantInfo::getName)
                 .toList();

@@ -1,5 +1,7 @@
 package io.metastore.cli.tool.standby;
 
+import io.metastore.api.TenantFacts;
+import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
@@ -10,9 +12,11 @@ import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.copy.Site;
 import io.metastore.text.ControlCharacters;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 
 /** The group {@code standby}, and its command {@code status}. */
@@ -28,10 +32,10 @@ public final class StandbyCommands {
                                         "status",
                                         "",
                                         "Shows whether a cluster is a primary or a standby, and how far it is behind.",
-                                        StandbyCommands::status)
+                                        waiting(StandbyCommands::status))
                                 .explained(
                                         "The exit code is 3 if a standby loads its first copy, is more than 10 s behind, or cannot follow any more.")
-                                .with(Form.FLAG),
+                                .with(Form.FLAG, AllTenants.FLAG),
                         SwitchCommand.command(),
                         PromoteCommand.command(),
                         LostCommand.command(),
@@ -56,32 +60,56 @@ public final class StandbyCommands {
         };
     }
 
-    private static int status(Invocation call) {
-        try (var site = Members.site(ConnectionOptions.of(call.arguments()))) {
+    private static int status(Invocation call) throws InterruptedException {
+        var options = ConnectionOptions.of(call.arguments());
+        boolean all = AllTenants.areWanted(call.arguments());
+        Form form = Form.of(call.arguments());
+        try (Site site = Members.site(options);
+                Site shared = site.sharing()) {
             StandbyStatusResponse status = site.status();
-            call.console().print(text(status, Form.of(call.arguments())));
-            return StandbyText.keepsUp(status) ? ExitCode.OK : FollowCommand.BROKEN;
+            Map<String, StandbyStatusResponse> tenants = new ConcurrentSkipListMap<>();
+            int exitCode =
+                    AllTenants.run(
+                            all ? AllTenants.of(shared, call.console()) : List.of(),
+                            call.console(),
+                            (name, console) -> {
+                                tenants.put(name, shared.inTenant(name).status());
+                                return ExitCode.OK;
+                            });
+            call.console()
+                    .print(
+                            form == Form.json
+                                    ? StandbyText.json(status, tenants)
+                                    : text(status, form) + StandbyText.table(tenants));
+            if (!all) {
+                AllTenants.noteLeftOut(
+                        site,
+                        options,
+                        call.console(),
+                        tenant ->
+                                !TenantFacts.isPrimary(tenant)
+                                        || status.getState().getMode() != Mode.PRIMARY);
+            }
+            boolean keepsUp =
+                    StandbyText.keepsUp(status)
+                            && tenants.values().stream().allMatch(StandbyText::keepsUp)
+                            && (!all || status.getState().getTenants().getMissing().isEmpty());
+            return keepsUp ? exitCode : FollowCommand.BROKEN;
         }
     }
 
     private static String text(StandbyStatusResponse status, Form form) {
         Map<String, String> facts = StandbyText.facts(status);
-        return switch (form) {
-            case json -> StandbyText.json(status);
-            case table ->
-                    TextTable.of(
-                            List.of(List.copyOf(facts.keySet()), List.copyOf(facts.values())),
-                            false);
-            case simple ->
-                    facts.entrySet().stream()
-                            .map(
-                                    fact ->
-                                            "%-9s %s\n"
-                                                    .formatted(
-                                                            fact.getKey() + ":",
-                                                            ControlCharacters.escaped(
-                                                                    fact.getValue())))
-                            .collect(Collectors.joining());
-        };
+        return form == Form.table
+                ? TextTable.of(
+                        List.of(List.copyOf(facts.keySet()), List.copyOf(facts.values())), false)
+                : facts.entrySet().stream()
+                        .map(
+                                fact ->
+                                        "%-9s %s\n"
+                                                .formatted(
+                                                        fact.getKey() + ":",
+                                                        ControlCharacters.escaped(fact.getValue())))
+                        .collect(Collectors.joining());
     }
 }

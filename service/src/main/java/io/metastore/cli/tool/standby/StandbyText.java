@@ -1,10 +1,12 @@
 package io.metastore.cli.tool.standby;
 
+import com.google.common.collect.Maps;
 import io.metastore.api.admin.Promotion;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.cli.tool.JsonText;
+import io.metastore.cli.tool.TextTable;
 import io.metastore.copy.follower.FollowerStatus;
 import io.metastore.result.StandbyJson;
 import java.time.Instant;
@@ -50,6 +52,12 @@ final class StandbyText {
                     state.getMode() == Mode.LOADING ? FollowerStatus.loaded(state) : lag(status));
             facts.put("follower", status.getFollowing() ? "imports" : "nothing arrives");
         }
+        if (!state.getTenants().getMissing().isEmpty()) {
+            facts.put(
+                    "lacks",
+                    "these tenants of the primary (see standby follow --all-tenants): "
+                            + state.getTenants().getMissing());
+        }
         if (state.getYielded()) {
             facts.put(
                     "switch", "this was the primary; finish the switch, or follow the new primary");
@@ -78,11 +86,36 @@ final class StandbyText {
         return Instant.ofEpochSecond(promotion.getUnixSeconds()).toString();
     }
 
-    static String json(StandbyStatusResponse status) {
+    /** Empty without tenants. */
+    static String table(Map<String, StandbyStatusResponse> tenants) {
+        var table = new TextTable("tenant", "mode", "revision", "behind", "obstacle");
+        tenants.forEach(
+                (name, status) ->
+                        table.row(
+                                name,
+                                mode(status.getState()),
+                                status.getRevision(),
+                                facts(status).getOrDefault("behind", ""),
+                                status.getState().getObstacle()));
+        return tenants.isEmpty() ? "" : table.toString();
+    }
+
+    static String json(StandbyStatusResponse status, Map<String, StandbyStatusResponse> tenants) {
+        Map<Object, Object> json = fields(status);
+        if (!tenants.isEmpty()) {
+            json.put("tenants", Maps.transformValues(tenants, StandbyText::fields));
+        }
+        if (!status.getState().getTenants().getMissing().isEmpty()) {
+            json.put("missingTenants", status.getState().getTenants().getMissing());
+        }
+        return JsonText.line(json);
+    }
+
+    private static Map<Object, Object> fields(StandbyStatusResponse status) {
         Map<Object, Object> json = new LinkedHashMap<>();
         json.put("clusterId", Long.toHexString(status.getClusterId()));
         json.put("revision", status.getRevision());
         json.putAll(JsonText.fields(StandbyJson.of(status)));
-        return JsonText.line(json);
+        return json;
     }
 }

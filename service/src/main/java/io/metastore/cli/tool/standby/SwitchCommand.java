@@ -1,18 +1,18 @@
 package io.metastore.cli.tool.standby;
 
+import io.metastore.api.TenantFacts;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.cli.command.Command;
-import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.BackupFlags;
+import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ExitHook;
-import io.metastore.cli.tool.ToolContext;
 import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.snapshot.WorkOption;
@@ -23,19 +23,21 @@ import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Checks, asks, and runs a {@link Switch}. */
 final class SwitchCommand {
-    private final ToolContext context;
+    private final Console console;
     private final Terminal terminal;
     private final Arguments flags;
     private final boolean abort;
 
-    private SwitchCommand(Invocation call) {
-        context = call.context();
-        terminal = call.terminal();
-        flags = call.arguments();
+    private SwitchCommand(Console console, Terminal terminal, Arguments flags) {
+        this.console = console;
+        this.terminal = terminal;
+        this.flags = flags;
         abort = flags.isOn("abort");
     }
 
@@ -44,12 +46,19 @@ final class SwitchCommand {
                         "switch",
                         "",
                         "Makes the standby the primary in place of --from, without losing anything.",
-                        StandbyCommands.waiting(call -> new SwitchCommand(call).run()))
+                        StandbyCommands.waiting(
+                                call ->
+                                        new SwitchCommand(
+                                                        call.console(),
+                                                        call.terminal(),
+                                                        call.arguments())
+                                                .run()))
                 .explained(
 """
 It checks both clusters, says what it will do, and asks. Writes pause for a moment. Until the last step, --abort undoes it. After an interruption, repeat it.
 Exits with 1 if the source still takes writes, and with 3 if they may be blocked.""")
                 .with(
+                        AllTenants.FLAG,
                         Flag.bool("yes", "Do not ask.").or('y'),
                         Flag.bool("dry-run", "Only check, and say what would be done."),
                         Flag.bool("abort", "Undo a switch that has not promoted the standby."),
@@ -90,8 +99,57 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             throw new ToolUsageException("--target-gone needs --abort");
         }
         try (Sites sites = Sites.of(flags)) {
-            return targetGone ? abortAlone(sites.source()) : withTarget(sites);
+            return AllTenants.areWanted(flags) ? switchAll(sites) : switchOne(sites);
         }
+    }
+
+    private int switchOne(Sites sites) throws InterruptedException {
+        return flags.isOn("target-gone") ? abortAlone(sites.source()) : withTarget(sites);
+    }
+
+    /**
+     * No write pauses before all tenants have passed the checks. The follower of "default" speaks
+     * for the idle ones, so that is the last.
+     */
+    private int switchAll(Sites sites) throws InterruptedException {
+        try (Sites shared = sites.sharing()) {
+            List<String> names = AllTenants.of(shared.source(), console);
+            if (abort) {
+                return Math.max(each(shared, names, flags), switchOne(sites));
+            }
+            Set<String> alone = new TreeSet<>(AllTenants.of(shared.target(), console));
+            names.forEach(alone::remove);
+            AllTenants.warn(console, "left out, because the source has no such tenants", alone);
+            Arguments checking = flags.with("dry-run", "true");
+            int exitCode =
+                    Math.max(
+                            new SwitchCommand(console, terminal, checking).switchOne(sites),
+                            each(shared, names, checking));
+            if (exitCode != ExitCode.OK) {
+                return exitCode;
+            }
+            console.print(
+                    "The same goes for %d other tenants, before default.\n"
+                            .formatted(names.size()));
+            if (flags.isOn("dry-run")) {
+                return exitCode;
+            }
+            confirm();
+            Arguments confirmed = flags.with("yes", "true").with("skip-hash-check", "true");
+            exitCode = each(shared, names, confirmed);
+            return exitCode == ExitCode.OK
+                    ? new SwitchCommand(console, terminal, confirmed).switchOne(sites)
+                    : exitCode;
+        }
+    }
+
+    private int each(Sites shared, List<String> names, Arguments given)
+            throws InterruptedException {
+        return AllTenants.run(
+                names,
+                console,
+                (name, own) ->
+                        new SwitchCommand(own, terminal, given).switchOne(shared.inTenant(name)));
     }
 
     /** Exit code 1 promises that the source takes writes, unless the target does. */
@@ -102,16 +160,15 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             promoted = standby.getState().getMode() == Mode.PRIMARY;
             return promoted ? alreadyPrimary(sites, standby.getState()) : run(sites, standby);
         } catch (Switch.Undecided e) {
-            context.console().error("writes are still blocked: " + e.getMessage());
+            console.error("writes are still blocked: " + e.getMessage());
             return Switch.BLOCKED;
         } catch (ExplainedFailure e) {
             if (promoted || takesWrites(sites.source())) {
                 throw e;
             }
-            context.console()
-                    .error(
-                            "%s\nWrites may be blocked. Repeat the command to finish the switch, or add --abort to undo it; if the standby is lost for good, --abort --target-gone."
-                                    .formatted(e.getMessage()));
+            console.error(
+                    "%s\nWrites may be blocked. Repeat the command to finish the switch, or add --abort to undo it; if the standby is lost for good, --abort --target-gone."
+                            .formatted(e.getMessage()));
             return Switch.BLOCKED;
         }
     }
@@ -135,13 +192,12 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             }
             source.requirePrimary();
         } catch (ExplainedFailure e) {
-            context.console().error("writes may be blocked: " + e.getMessage());
+            console.error("writes may be blocked: " + e.getMessage());
             return Switch.BLOCKED;
         }
-        context.console()
-                .print(
-                        "%s takes writes. Empty the data directories of its standby before that runs again.\n"
-                                .formatted(source));
+        console.print(
+                "%s takes writes. Empty the data directories of its standby before that runs again.\n"
+                        .formatted(source));
         return ExitCode.OK;
     }
 
@@ -162,20 +218,23 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                                 flags.text("stop-command"),
                                 flags.duration("stop-timeout"),
                                 flags.isOn("source-stopped")),
-                        context.console());
+                        console);
         boolean stopped = !abort && etcd.hasStoppedSealed(state);
         Fence fence =
                 stopped || isEtcd(sites, state)
                         ? etcd
                         : new ModeFence(sites, standby.getClusterId());
-        var change = new Switch(sites, state, fence, context.console());
+        var change = new Switch(sites, state, fence, console);
         if (abort) {
             return change.undo(ExitCode.OK);
         }
         describe(sites, standby, stopped ? null : fence);
-        Sites.noteTenants(sites.target(), sites.to(), context.console());
-        if (fence instanceof ModeFence) {
-            sites.noteTenantsOfSource(context.console());
+        if (!flags.isOn("all-tenants")) {
+            AllTenants.noteLeftOut(
+                    sites.target(), sites.to(), console, tenant -> !TenantFacts.isPrimary(tenant));
+            if (fence instanceof ModeFence) {
+                sites.noteTenantsOfSource(console);
+            }
         }
         if (flags.isOn("dry-run")) {
             return ExitCode.OK;
@@ -184,9 +243,8 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
         var reminder =
                 new ExitHook(
                         () ->
-                                context.console()
-                                        .error(
-                                                "interrupted; writes may be blocked. Repeat the command, or undo it with --abort"));
+                                console.error(
+                                        "interrupted; writes may be blocked. Repeat the command, or undo it with --abort"));
         try (reminder;
                 WorkDirectory directory = WorkOption.open(flags)) {
             return change.run(flags.duration("timeout"), directory.path());
@@ -211,7 +269,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                                     ? " has been promoted, so the switch cannot be undone. Follow it, and switch back"
                                     : " is a primary, not a standby of " + sites.source()));
         }
-        context.console().print("Switched already: %s is the primary.\n".formatted(sites.target()));
+        console.print("Switched already: %s is the primary.\n".formatted(sites.target()));
         return ExitCode.OK;
     }
 
@@ -268,7 +326,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
         for (int i = 0; i < steps.size(); i++) {
             text.append("  %d. %s\n".formatted(i + 1, steps.get(i)));
         }
-        context.console().print(text.toString());
+        console.print(text.toString());
     }
 
     private void confirm() {

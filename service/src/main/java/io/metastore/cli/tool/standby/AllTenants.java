@@ -1,0 +1,142 @@
+package io.metastore.cli.tool.standby;
+
+import io.metastore.api.TenantFacts;
+import io.metastore.api.TenantNames;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantPlace;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.Console;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.copy.Site;
+import io.metastore.text.ExplainedFailure;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.io.Writer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Repeats a command for the tenants of a cluster, or says which ones it leaves out. */
+final class AllTenants {
+    static final Flag FLAG =
+            Flag.bool("all-tenants", "Do it for default and for each other tenant.");
+
+    private static final int THREADS = 16;
+
+    /** A command for one tenant. It returns its exit code. */
+    @FunctionalInterface
+    interface Step {
+        int run(String tenant, Console console) throws InterruptedException;
+    }
+
+    private AllTenants() {}
+
+    static boolean areWanted(Arguments flags) {
+        if (flags.isOn(FLAG.name()) && !flags.text("tenant").isEmpty()) {
+            throw new ToolUsageException("--all-tenants excludes --tenant");
+        }
+        return flags.isOn(FLAG.name());
+    }
+
+    /** The tenants besides "default". Those in a move belong to {@code tenant move}. */
+    static List<String> of(Site cluster, Console console) {
+        Map<Boolean, List<String>> names =
+                TenantFacts.residents(cluster.listing(true)).stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        tenant -> tenant.getPlace() == TenantPlace.HERE,
+                                        Collectors.mapping(
+                                                TenantInfo::getName, Collectors.toList())));
+        warn(console, "left out, because they are in a move", names.getOrDefault(false, List.of()));
+        return names.getOrDefault(true, List.of());
+    }
+
+    /** Names the tenants that a command without the flag leaves out. */
+    static void noteLeftOut(
+            Site cluster,
+            ConnectionOptions options,
+            Console console,
+            Predicate<TenantInfo> concerned) {
+        try {
+            if (options.tenant().isEmpty()) {
+                warn(
+                        console,
+                        "this concerns only the tenant default; --all-tenants includes",
+                        cluster.tenants().stream()
+                                .filter(concerned)
+                                .map(TenantInfo::getName)
+                                .toList());
+            }
+        } catch (ExplainedFailure notAllowed) {
+            // Only root and observers may know the tenants.
+        }
+    }
+
+    static void warn(Console console, String text, Collection<String> names) {
+        if (!names.isEmpty()) {
+            console.error("warning: %s: %s".formatted(text, TenantNames.some(names)));
+        }
+    }
+
+    /** Runs the steps side by side, and shows only their errors. Returns the highest exit code. */
+    static int run(List<String> names, Console console, Step step) throws InterruptedException {
+        ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+        try {
+            Map<String, Future<Integer>> results = new TreeMap<>();
+            names.forEach(
+                    name -> results.put(name, threads.submit(() -> run(name, console, step))));
+            int highest = ExitCode.OK;
+            List<String> failed = new ArrayList<>();
+            for (Map.Entry<String, Future<Integer>> result : results.entrySet()) {
+                int code = result.getValue().get();
+                highest = Math.max(highest, code);
+                if (code != ExitCode.OK) {
+                    failed.add(result.getKey());
+                }
+            }
+            if (!failed.isEmpty()) {
+                console.error(
+                        "it has failed for %d of %d tenants, and can be repeated: %s"
+                                .formatted(failed.size(), names.size(), TenantNames.some(failed)));
+            }
+            return highest;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e.getCause());
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    private static int run(String name, Console console, Step step) throws InterruptedException {
+        var errors = new StringWriter();
+        var own = new Console(new PrintWriter(Writer.nullWriter()), new PrintWriter(errors));
+        try {
+            return step.run(name, own);
+        } catch (ExplainedFailure e) {
+            own.error(String.valueOf(e.getMessage()));
+            return ExitCode.FAILURE;
+        } finally {
+            errors.toString()
+                    .lines()
+                    .forEach(
+                            line ->
+                                    console.error(
+                                            "tenant %s: %s"
+                                                    .formatted(
+                                                            name,
+                                                            line.replaceFirst(
+                                                                    "^metastore: ", ""))));
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.metastore.continuous;
+
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.backup.RestoreOptions;
+import io.metastore.backup.TenantLoader;
+import io.metastore.command.TenantRecord;
+import io.metastore.engine.Engine;
+import io.metastore.feed.TenantRoll;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A point of a location together with those of all its tenants, and what they lack. Used by one
+ * thread.
+ */
+public final class ClusterPoint {
+    private static final String AWAITS =
+            "these tenants serve nobody until metastore tenant restore gives them data, because the backup has none of that time";
+    private static final String BEHIND = "the backup lacks the last changes of these tenants";
+    private static final String BARE =
+            "an earlier release has made this backup, without host names, authorities and limits. Give them with metastore tenant set before clients connect, who would reach the tenant default";
+
+    private record Data(Catalog catalog, RestorePoint point) {}
+
+    private final Catalog catalog;
+    private final RestorePoint point;
+    private final TenantRoll roll;
+    private final Map<String, Data> data = new HashMap<>();
+
+    /** The names of tenants, by what they lack. */
+    private final Map<String, List<String>> lacks = new TreeMap<>();
+
+    /**
+     * Finds the points of the tenants.
+     *
+     * @param time the time by which the point was chosen, if any
+     * @param newest whether each tenant gets its own newest point
+     */
+    public ClusterPoint(Catalog catalog, RestorePoint point, @Nullable Instant time, boolean newest)
+            throws IOException {
+        this.catalog = catalog;
+        this.point = point;
+        TenantRoll recorded = Rolls.at(catalog, point, time);
+        roll = recorded == null ? unrecorded() : recorded;
+        long millis = time == null ? time().toEpochMilli() : time.toEpochMilli();
+        for (TenantInfo tenant : roll.getTenantsList()) {
+            try {
+                find(tenant, newest ? Long.MAX_VALUE : millis);
+            } catch (LocationException e) {
+                lack(AWAITS, "%s (%s)".formatted(tenant.getName(), e.getMessage()));
+            }
+        }
+        if (roll.getTenantsCount() > 0
+                && point.timeMillis() - roll.getListedMillis() > 2 * Rolls.AGE_MILLIS_MAX) {
+            lack(
+                    "tenants and settings may be outdated, because the agent could not list them after",
+                    RestorePoint.show(time()));
+        }
+    }
+
+    /** An earlier release has noted only the names, and not when they were there. */
+    private TenantRoll unrecorded() throws IOException {
+        var names =
+                TenantRoll.newBuilder()
+                        .setListedMillis(
+                                point.timeMillis() > 0
+                                        ? point.timeMillis()
+                                        : point.chapter().getLastMark().getTimeMillis());
+        TenantLocations.in(catalog.location().shelf())
+                .forEach(
+                        (name, state) -> {
+                            if (state == TenantLocations.State.REMOVED) {
+                                lack(
+                                        "left out, because they were removed at some time; metastore tenant restore brings them back",
+                                        name);
+                            } else {
+                                names.addTenantsBuilder().setName(name);
+                                lack(BARE, name);
+                            }
+                        });
+        return names.build();
+    }
+
+    private void find(TenantInfo tenant, long millis) throws IOException {
+        Catalog own = Catalog.read(catalog.location().ofTenant(tenant.getName()));
+        RestorePoint found = PointSearch.upTo(own, tenant.getClusterId(), millis);
+        data.put(tenant.getName(), new Data(own, found));
+        // An earlier release has recorded no revision, but a mark every second.
+        boolean older =
+                tenant.getRevision() > 0
+                        ? found.revision() < tenant.getRevision()
+                        : roll.getListedMillis() - found.chapter().getLastMark().getTimeMillis()
+                                > SegmentWriter.PAUSE_MILLIS_MAX;
+        if (older
+                && (found.next() == null
+                        || found.next().getTimeMillis() - millis > Rolls.AGE_MILLIS_MAX)) {
+            lack(BEHIND, "%s (it has revision %d)".formatted(tenant.getName(), found.revision()));
+        }
+        if (found.lackOfUsers().isPresent()) {
+            lack(
+                    "these tenants may lack the last changes of their users and roles",
+                    tenant.getName());
+        }
+    }
+
+    private void lack(String what, String tenant) {
+        lacks.computeIfAbsent(what, first -> new ArrayList<>()).add(tenant);
+    }
+
+    /** Complete when the state has been loaded. */
+    public List<String> warnings() {
+        return lacks.entrySet().stream()
+                .map(lack -> lack.getKey() + ": " + String.join(", ", lack.getValue()))
+                .toList();
+    }
+
+    public boolean hasTenants() {
+        return roll.getTenantsCount() > 0;
+    }
+
+    /** The whole second that includes the moment of the roll. */
+    public Instant time() {
+        return RestorePoint.secondOf(roll.getListedMillis());
+    }
+
+    /**
+     * The revision of the point, plus the most by which any tenant has ever been ahead of its
+     * point.
+     */
+    public long highestRevision() {
+        long highest = catalog.head().header().getHighestRevision();
+        for (TenantInfo tenant : roll.getTenantsList()) {
+            Data own = data.get(tenant.getName());
+            if (own != null) {
+                highest =
+                        Math.max(
+                                highest,
+                                point.revision()
+                                        + own.catalog().head().header().getHighestRevision()
+                                        - own.point().revision());
+            }
+        }
+        return highest;
+    }
+
+    /** Loads "default" and all tenants, like {@link Replay#load}. */
+    public void load(Engine engine, RestoreOptions options, Path room, Replay.Watchers progress) {
+        new Replay(catalog, point, room, progress).load(engine, options);
+        var loader = new TenantLoader(engine);
+        for (TenantInfo tenant : roll.getTenantsList()) {
+            Data own = data.get(tenant.getName());
+            long id =
+                    own == null
+                            ? tenant.getClusterId()
+                            : own.point().chapter().getPosition().getClusterId();
+            long seed =
+                    id == 0
+                            ? tenant.getName().hashCode() | 1
+                            : id ^ point.chapter().getPosition().getClusterId();
+            TenantRecord record = TenantLoader.record(tenant, seed);
+            try {
+                loader.add(
+                        record,
+                        own == null
+                                ? null
+                                : rows ->
+                                        new Replay(own.catalog(), own.point(), room, progress)
+                                                .load(rows, options));
+            } catch (LocationException e) {
+                loader.add(record, null);
+                lack(AWAITS, "%s (%s)".formatted(tenant.getName(), e.getMessage()));
+            }
+        }
+        loader.end(roll.getFormerHosts().getValuesList());
+        engine.flush();
+    }
+}

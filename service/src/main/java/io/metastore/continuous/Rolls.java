@@ -1,0 +1,152 @@
+package io.metastore.continuous;
+
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.feed.Changes;
+import io.metastore.feed.Position;
+import io.metastore.feed.SegmentHeader;
+import io.metastore.feed.TenantRoll;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the tenants of a cluster into marks, and reads them as they were at a point. */
+public final class Rolls {
+    /** The agent lists the tenants every second. An older roll proves nothing. */
+    static final long AGE_MILLIS_MAX = 3000;
+
+    private Rolls() {}
+
+    /**
+     * What a mark has to say.
+     *
+     * @param before what the earlier marks add up to; null to say everything
+     */
+    public static TenantRoll changes(@Nullable TenantRoll before, TenantRoll now) {
+        var changes =
+                TenantRoll.newBuilder()
+                        .setListedMillis(now.getListedMillis())
+                        .setAll(before == null);
+        Map<String, TenantInfo> known = before == null ? new TreeMap<>() : byName(before);
+        for (TenantInfo tenant : now.getTenantsList()) {
+            TenantInfo was = known.remove(tenant.getName());
+            if (was == null || !was.getSettings().equals(tenant.getSettings())) {
+                changes.addTenants(entry(tenant).toBuilder().setSettings(tenant.getSettings()));
+            } else if (!entry(was).equals(entry(tenant))) {
+                changes.addTenants(entry(tenant));
+            }
+        }
+        if (before == null || !before.getFormerHosts().equals(now.getFormerHosts())) {
+            changes.setFormerHosts(now.getFormerHosts());
+        }
+        return changes.addAllRemoved(known.keySet()).build();
+    }
+
+    private static TenantInfo entry(TenantInfo tenant) {
+        return TenantInfo.newBuilder()
+                .setName(tenant.getName())
+                .setClusterId(tenant.getClusterId())
+                .setRevision(tenant.getRevision())
+                .setGeneration(tenant.getGeneration())
+                .build();
+    }
+
+    /** A new map. */
+    public static Map<String, TenantInfo> byName(TenantRoll roll) {
+        Map<String, TenantInfo> tenants = new TreeMap<>();
+        roll.getTenantsList().forEach(tenant -> tenants.put(tenant.getName(), tenant));
+        return tenants;
+    }
+
+    /**
+     * The tenants at a point; null if the agent has not recorded them. For a revision, they are
+     * those of the last mark before the next one.
+     *
+     * @param time the time by which the point was chosen, if any
+     */
+    public static @Nullable TenantRoll at(
+            Catalog catalog, RestorePoint point, @Nullable Instant time) throws IOException {
+        SegmentHeader chapter = point.chapter();
+        for (SegmentHeader later : catalog.chapters()) {
+            if (time == null
+                    && later.getRun() == chapter.getRun()
+                    && later.getNumber() > chapter.getNumber()
+                    && later.getFirstMark().getRevision() <= point.revision()) {
+                chapter = later;
+            }
+        }
+        var sum = TenantRoll.newBuilder();
+        Map<String, TenantInfo> tenants = new TreeMap<>();
+        boolean more = true;
+        for (long number = chapter.getBase().getFirstSegment();
+                more && number <= chapter.getNumber();
+                number++) {
+            // The clock may have been set back since an earlier chapter.
+            long endMillis =
+                    time == null || number < chapter.getChapter()
+                            ? Long.MAX_VALUE
+                            : point.timeMillis();
+            for (Changes step : catalog.location().segment(number).changes()) {
+                more &= step.getRevision() <= point.revision();
+                if (more && step.hasRoll()) {
+                    add(step.getRoll(), sum, tenants);
+                }
+                more &= step.getTimeMillis() < endMillis;
+            }
+        }
+        return sum.getAll() ? sum.addAllTenants(tenants.values()).build() : null;
+    }
+
+    private static void add(
+            TenantRoll changes, TenantRoll.Builder sum, Map<String, TenantInfo> tenants) {
+        if (changes.getAll()) {
+            tenants.clear();
+            sum.setAll(true);
+        }
+        changes.getRemovedList().forEach(tenants::remove);
+        for (TenantInfo tenant : changes.getTenantsList()) {
+            tenants.merge(
+                    tenant.getName(),
+                    tenant,
+                    (was, now) ->
+                            now.hasSettings()
+                                    ? now
+                                    : now.toBuilder().setSettings(was.getSettings()).build());
+        }
+        sum.setListedMillis(changes.getListedMillis());
+        if (changes.hasFormerHosts()) {
+            sum.setFormerHosts(changes.getFormerHosts());
+        }
+    }
+
+    /** The tenants of a cluster at a time, or at its newest point; null if they are unknown. */
+    public static @Nullable TenantRoll of(@Nullable Catalog cluster, @Nullable Instant time)
+            throws IOException {
+        if (cluster == null) {
+            return null;
+        }
+        try {
+            var search = new PointSearch(cluster, 0);
+            return at(cluster, time == null ? search.newest() : search.at(time), time);
+        } catch (LocationException noPoint) {
+            return null;
+        }
+    }
+
+    /**
+     * An idle tenant stores nothing. This is how long a roll shows it to be where its chapter ends.
+     */
+    public static long idleUntil(SegmentHeader chapter, @Nullable TenantRoll roll) {
+        Position end = chapter.getPosition();
+        return roll != null
+                        && roll.getTenantsList().stream()
+                                .anyMatch(
+                                        tenant ->
+                                                tenant.getClusterId() == end.getClusterId()
+                                                        && tenant.getRevision()
+                                                                == end.getRevision())
+                ? roll.getListedMillis()
+                : 0;
+    }
+}

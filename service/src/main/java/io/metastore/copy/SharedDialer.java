@@ -1,0 +1,97 @@
+package io.metastore.copy;
+
+import io.grpc.Channel;
+import io.grpc.StatusRuntimeException;
+import io.metastore.client.grpc.Dialer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Keeps one connection for each member and user, until it is lost. Any thread. */
+final class SharedDialer implements Dialer {
+    /** Its holder may have been idle while the connection was replaced. */
+    private final class Shared implements Link {
+        private final int endpoint;
+        private final int user;
+
+        Shared(int endpoint, int user) {
+            this.endpoint = endpoint;
+            this.user = user;
+        }
+
+        @Override
+        public Channel channel() {
+            return present(endpoint, user).channel();
+        }
+
+        @Override
+        public String explain(StatusRuntimeException failure) {
+            return present(endpoint, user).explain(failure);
+        }
+
+        @Override
+        public void close() {
+            // Others use it.
+        }
+    }
+
+    private final Dialer dialer;
+    private final Map<List<Integer>, Link> links = new HashMap<>();
+    private final AtomicReference<CompletableFuture<Boolean>> lastTurn =
+            new AtomicReference<>(CompletableFuture.completedFuture(true));
+
+    SharedDialer(Dialer dialer) {
+        this.dialer = dialer;
+    }
+
+    @Override
+    public List<String> endpoints() {
+        return dialer.endpoints();
+    }
+
+    @Override
+    public int users() {
+        return dialer.users();
+    }
+
+    @Override
+    public long timeoutMillis() {
+        return dialer.timeoutMillis();
+    }
+
+    @Override
+    public Link connect(int endpoint, int user) {
+        return new Shared(endpoint, user);
+    }
+
+    private synchronized Link present(int endpoint, int user) {
+        Link link = links.get(List.of(endpoint, user));
+        if (link == null || link.isLost()) {
+            if (link != null) {
+                link.close();
+            }
+            link = dialer.connect(endpoint, user);
+            links.put(List.of(endpoint, user), link);
+        }
+        return link;
+    }
+
+    /** One at a time: by default, a member sends two snapshots at once for all tenants. */
+    void inTurn(Host host, Runnable work) {
+        var own = new CompletableFuture<Boolean>();
+        CompletableFuture<Boolean> before = Objects.requireNonNull(lastTurn.getAndSet(own));
+        try {
+            var unused = host.await(before, Host.FOREVER);
+            work.run();
+        } finally {
+            var unused = before.thenAccept(own::complete);
+        }
+    }
+
+    synchronized void close() {
+        links.values().forEach(Link::close);
+    }
+}

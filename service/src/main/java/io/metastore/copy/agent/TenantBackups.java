@@ -1,0 +1,79 @@
+package io.metastore.copy.agent;
+
+import io.metastore.api.TenantNames;
+import io.metastore.continuous.Location;
+import io.metastore.continuous.Rolls;
+import io.metastore.continuous.TenantLocations;
+import io.metastore.copy.AgentLog;
+import io.metastore.copy.EachTenant;
+import io.metastore.copy.Host;
+import io.metastore.copy.Site;
+import io.metastore.feed.TenantRoll;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The continuous backups of the tenants besides "default". Of several agents, the one that writes
+ * that of "default" writes them all.
+ */
+public final class TenantBackups implements EachTenant.Work {
+    final Location location;
+    final AgentSettings settings;
+    final Path work;
+
+    private final Host host;
+    private final AgentStatus own;
+    private final boolean included;
+    private volatile @Nullable Set<String> noted;
+
+    /**
+     * @param own the status of the backup of "default"
+     * @param included false to note only which tenants there are
+     */
+    public TenantBackups(Location location, AgentStatus own, Path work, boolean included) {
+        this.location = location;
+        this.own = own;
+        this.host = own.host;
+        this.settings = own.settings;
+        this.work = work;
+        this.included = included;
+    }
+
+    @Override
+    public boolean listed(TenantRoll roll) throws IOException {
+        Set<String> names = Rolls.byName(roll).keySet();
+        if (own.standsBy) {
+            return false;
+        }
+        if (!names.equals(noted)) {
+            if (!included && !names.isEmpty()) {
+                own.log.log(
+                        "warning: the cluster has tenants besides default, and this backup has none of them: "
+                                + TenantNames.some(names));
+            }
+            TenantLocations.note(
+                    location,
+                    names,
+                    included ? TenantLocations.State.KEPT : TenantLocations.State.OMITTED);
+            noted = names;
+        }
+        return included;
+    }
+
+    @Override
+    public EachTenant.Job begin(String name, Site tenant, AgentLog log) {
+        return new TenantAgent(this, name, tenant, log);
+    }
+
+    /** All tenants together get about one audit in a second. */
+    long auditMillis() {
+        Set<String> names = noted;
+        return Math.max(settings.interval().toMillis(), names == null ? 0 : 1000L * names.size());
+    }
+
+    Retention retention(Location tenant, AgentLog log) {
+        return new Retention(host, tenant, settings, log);
+    }
+}

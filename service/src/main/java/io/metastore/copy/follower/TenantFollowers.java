@@ -1,0 +1,307 @@
+package io.metastore.copy.follower;
+
+import com.google.common.collect.Maps;
+import io.metastore.api.TenantFacts;
+import io.metastore.api.TenantNames;
+import io.metastore.api.admin.FollowedTenants;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.api.tenant.AddTenantRequest;
+import io.metastore.api.tenant.SetTenantRequest;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantSettings;
+import io.metastore.api.tenant.TenantsGrpc;
+import io.metastore.continuous.Rolls;
+import io.metastore.copy.AgentLog;
+import io.metastore.copy.EachTenant;
+import io.metastore.copy.Health;
+import io.metastore.copy.Site;
+import io.metastore.feed.TenantRoll;
+import io.metastore.text.ExplainedFailure;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The standbys of the tenants besides "default". Of several followers, the one that imports
+ * "default" imports them all.
+ */
+public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
+    /** A tenant that has begun to change counts as idle for so long, until its own mark arrives. */
+    private static final long WAKING_MILLIS = 5000;
+
+    private static final String REMEDY =
+            "remove it from the standby with metastore tenant remove, and it is copied again";
+
+    private final Site target;
+    private final FollowerStatus own;
+    private final Path work;
+    private final @Nullable Function<String, Follower.Backup> backups;
+    private final Set<Standby> standbys = ConcurrentHashMap.newKeySet();
+    private volatile Map<String, TenantInfo> there = Map.of();
+    private volatile Set<String> wanted = Set.of();
+    private boolean warned;
+
+    /**
+     * @param own the status of the follower of "default"
+     * @param backups the continuous backup of each tenant; null to follow none, and only to say so
+     */
+    public TenantFollowers(
+            Site target,
+            FollowerStatus own,
+            Path work,
+            @Nullable Function<String, Follower.Backup> backups) {
+        this.target = target.sharing();
+        this.own = own;
+        this.work = work;
+        this.backups = backups;
+    }
+
+    @Override
+    public boolean listed(TenantRoll roll) {
+        wanted = Rolls.byName(roll).keySet();
+        StandbyState state = own.state();
+        if (state == null || (wanted.isEmpty() && !state.hasTenants() && standbys.isEmpty())) {
+            return false;
+        }
+        if (backups == null && !warned) {
+            warned = true;
+            own.log.log(
+                    "warning: the cluster has tenants besides default, and the standby gets none of them without --all-tenants: "
+                            + TenantNames.some(wanted));
+        }
+        try {
+            there = Maps.uniqueIndex(target.listing(true).getTenantsList(), TenantInfo::getName);
+        } catch (ExplainedFailure e) {
+            own.log.failed("list the tenants of the standby", e);
+        }
+        own.tenants.set(summary(roll.getListedMillis()));
+        return backups != null && (own.importing || state.hasPromotion());
+    }
+
+    private FollowedTenants summary(long nowMillis) {
+        var summary = FollowedTenants.newBuilder().setUnixMillis(nowMillis);
+        Set<Long> epochs = new TreeSet<>();
+        for (Standby standby : standbys) {
+            Idle idle = standby.idle;
+            if (idle != null && Math.abs(nowMillis - idle.millis()) <= WAKING_MILLIS) {
+                epochs.add(idle.epoch());
+                summary.setUnixMillis(Math.min(summary.getUnixMillis(), idle.millis()));
+            }
+        }
+        return summary.addAllIdleEpochs(epochs)
+                .setMissing(TenantNames.some(wanted.stream().filter(this::isMissing).toList()))
+                .build();
+    }
+
+    private boolean isMissing(String name) {
+        TenantInfo copy = there.get(name);
+        return copy == null || (TenantFacts.isPrimary(copy) && copy.getEpoch() == 0);
+    }
+
+    /** Returns when all tenants that it follows have been promoted. */
+    public void awaitPromotions() {
+        for (boolean first = true; !standbys.isEmpty() && hasStandby(); first = false) {
+            if (first) {
+                own.log.log("going on for the other tenants");
+            }
+            target.host().sleep(Epoch.PERIOD_MILLIS);
+        }
+    }
+
+    private boolean hasStandby() {
+        try {
+            return target.another().tenants().stream()
+                    .anyMatch(
+                            copy ->
+                                    wanted.contains(copy.getName())
+                                            && !TenantFacts.isPrimary(copy));
+        } catch (ExplainedFailure away) {
+            return true;
+        }
+    }
+
+    @Override
+    public EachTenant.Job begin(String name, Site source, AgentLog log) {
+        var standby =
+                new Standby(
+                        name, source, new FollowerStatus(source.host(), log, own.spoolBytesMax));
+        standbys.add(standby);
+        return standby;
+    }
+
+    @Override
+    public void close() {
+        target.close();
+    }
+
+    private record Idle(long epoch, long millis) {}
+
+    /** Follows one tenant. */
+    private final class Standby implements EachTenant.Job {
+        private final String name;
+        private final Site source;
+        private final FollowerStatus status;
+        private Follower follower;
+        private @Nullable TenantSettings copied;
+        private volatile @Nullable Idle idle;
+
+        Standby(String name, Site source, FollowerStatus status) {
+            this.name = name;
+            this.source = source;
+            this.status = status;
+            this.follower = newFollower();
+        }
+
+        private Follower newFollower() {
+            var fresh =
+                    new Follower(
+                            source,
+                            target.inTenant(name),
+                            Objects.requireNonNull(backups).apply(name),
+                            work,
+                            status);
+            fresh.intoTenant();
+            return fresh;
+        }
+
+        @Override
+        public Health status() {
+            return status;
+        }
+
+        @Override
+        public boolean visit(TenantInfo tenant, boolean changed, boolean mayTakeLong) {
+            TenantInfo copy = there.get(name);
+            if (copy == null && changed && !mayTakeLong) {
+                add(tenant);
+            }
+            status.needless = copy != null && TenantFacts.isPrimary(copy) && hasTakenOver(tenant);
+            if (status.needless) {
+                follower.forget();
+                return true;
+            }
+            if (!tenant.getAwaitsData()) {
+                follow(changed || mayTakeLong, mayTakeLong);
+            }
+            StandbyState state = status.state();
+            // An empty primary must not get clients.
+            boolean closed =
+                    state == null
+                            ? copy != null && !TenantFacts.isPrimary(copy)
+                            : state.getMode() != Mode.PRIMARY;
+            if (closed && changed && !tenant.getSettings().equals(copied)) {
+                target.another()
+                        .call(
+                                TenantsGrpc.getSetTenantMethod(),
+                                SetTenantRequest.newBuilder()
+                                        .setName(name)
+                                        .setSettings(
+                                                tenant.getSettings().toBuilder()
+                                                        .setByHostOnly(
+                                                                tenant.getSettings()
+                                                                        .getByHostOnly())
+                                                        .setCopied(true))
+                                        .setOvercommit(true)
+                                        .build());
+                copied = tenant.getSettings();
+            }
+            status.needless = tenant.getAwaitsData() && closed;
+            idle = follower.completeEpoch() == 0 ? idle : null;
+            return status.needless || follower.completeEpoch() != 0;
+        }
+
+        /**
+         * Without host names and authorities. A standby that knows idle tenants also knows those
+         * that await their data.
+         */
+        private void add(TenantInfo tenant) {
+            follower.forget();
+            follower = newFollower();
+            copied = null;
+            status.seen(StandbyStatusResponse.getDefaultInstance());
+            var unused =
+                    target.another()
+                            .call(
+                                    TenantsGrpc.getAddTenantMethod(),
+                                    AddTenantRequest.newBuilder()
+                                            .setName(name)
+                                            .setSettings(
+                                                    TenantSettings.newBuilder()
+                                                            .setLimits(
+                                                                    tenant.getSettings()
+                                                                            .getLimits()))
+                                            .setAwaitsData(knowsIdle() || tenant.getAwaitsData())
+                                            .setOvercommit(true)
+                                            .build());
+        }
+
+        private void follow(boolean reads, boolean mayTakeLong) {
+            try {
+                if (follower.visit(reads, mayTakeLong) == Follower.End.BROKEN) {
+                    throw new ExplainedFailure(REMEDY);
+                }
+            } catch (Pairing.Mismatch e) {
+                throw new ExplainedFailure(
+                        "%s. If it has been restored at the source, %s"
+                                .formatted(e.getMessage(), REMEDY),
+                        e);
+            }
+        }
+
+        /**
+         * Fails if the tenant of that name is in use, because it must keep its hosts and
+         * authorities.
+         */
+        private boolean hasTakenOver(TenantInfo tenant) {
+            StandbyStatusResponse now = target.inTenant(name).status();
+            StandbyState state = now.getState();
+            if (state.getMode() != Mode.PRIMARY
+                    || (state.getEpoch() == 0 && now.getRevision() <= 1)) {
+                return false;
+            }
+            if (!state.hasPromotion() || state.getPrimaryClusterId() != tenant.getClusterId()) {
+                throw new ExplainedFailure(
+                        "%s has a tenant of that name that has been used. Only an empty one can become a standby"
+                                .formatted(target));
+            }
+            return true;
+        }
+
+        @Override
+        public boolean hasLongWork() {
+            return !status.needless && follower.needsSnapshot();
+        }
+
+        @Override
+        public boolean idle(long wallMillis) {
+            TenantInfo copy = there.get(name);
+            if (copy == null || status.needless) {
+                return copy != null;
+            }
+            if (!knowsIdle() || !own.importing || copy.getEpoch() != follower.completeEpoch()) {
+                return false;
+            }
+            idle = new Idle(copy.getEpoch(), wallMillis);
+            status.lag.reached(wallMillis);
+            return true;
+        }
+
+        @Override
+        public void close() {
+            follower.forget();
+            standbys.remove(this);
+        }
+    }
+
+    private boolean knowsIdle() {
+        StandbyState state = own.state();
+        return state != null && state.hasTenants();
+    }
+}

@@ -1,0 +1,250 @@
+package io.metastore.copy.simulation;
+
+import static io.metastore.copy.simulation.Stage.MINUTE;
+import static io.metastore.copy.simulation.Stage.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.metastore.api.tenant.TenantSettings;
+import io.metastore.continuous.Catalog;
+import io.metastore.continuous.Location;
+import io.metastore.continuous.PointSearch;
+import io.metastore.copy.agent.AgentSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The agent and the follower of a cluster with tenants, in virtual time. */
+@Tag("any-java")
+@Tag("slow")
+class TenantCopiesTest {
+    @TempDir private Path directory;
+    private Stage stage;
+    private World world;
+    private Tenancy tenancy;
+    private Source acme;
+
+    @BeforeEach
+    void prepare() {
+        stage = new Stage(1, false, directory);
+        world = stage.world;
+        tenancy = new Tenancy(stage);
+        stage.source.enableUsers();
+        acme = tenancy.add("acme");
+        acme.put("k", 10);
+    }
+
+    @AfterEach
+    void end() {
+        stage.close();
+    }
+
+    private void start(Service... services) {
+        for (Service service : services) {
+            service.start();
+            stage.await("ready", MINUTE, service::isReady);
+        }
+    }
+
+    private Instant now() {
+        world.sleep(3 * SECOND);
+        return Instant.ofEpochMilli(stage.agent.machine.wallMillis());
+    }
+
+    private Catalog catalogOf(String tenant) throws IOException {
+        return Catalog.read(Location.ofTenant(stage.bucket.direct(), null, tenant));
+    }
+
+    @Test
+    void an_idle_tenant_costs_no_requests_and_no_files_and_is_not_behind() throws IOException {
+        start(stage.agent, stage.follower);
+        world.sleep(20 * SECOND);
+        Cluster copy = stage.standby.tenants.get("acme");
+        long requests = acme.cluster.requests + copy.requests;
+        List<String> files = stage.bucket.names("tenants");
+        Instant idle = now();
+        State before = acme.now();
+
+        stage.work(2 * MINUTE);
+
+        assertThat(acme.cluster.requests + copy.requests).isEqualTo(requests);
+        assertThat(stage.bucket.names("tenants")).isEqualTo(files);
+        assertThat(stage.agent.isReady() && stage.follower.isReady()).isTrue();
+        assertThat(tenancy.provenMillis(copy)).isGreaterThan(world.now() - 3 * SECOND);
+        assertThat(new PointSearch(catalogOf("acme"), 0).at(idle).revision())
+                .isEqualTo(before.revision());
+        int chapters = catalogOf("acme").chapters().size();
+        acme.changeLeases();
+        acme.changeUsers();
+        acme.put("k", 20);
+        world.sleep(20 * SECOND);
+        tenancy.assertBackedUp();
+        tenancy.assertFollowed();
+        assertThat(catalogOf("acme").chapters()).hasSize(chapters);
+        assertThat(tenancy.restore(idle).tenants().get("acme").state()).isEqualTo(before);
+    }
+
+    @Test
+    void many_busy_tenants_share_few_threads() throws IOException {
+        List<Source> sources = IntStream.range(0, 60).mapToObj(i -> tenancy.add("t" + i)).toList();
+        stage.agent.start();
+        stage.follower.start();
+        for (int tenths = 0; tenths < 300; tenths++) {
+            sources.get(tenths % 60).change();
+            world.sleep(100);
+            assertThat(Math.max(stage.agent.machine.threads(), stage.follower.machine.threads()))
+                    .isLessThan(50);
+        }
+        world.sleep(20 * SECOND);
+        tenancy.assertBackedUp();
+        tenancy.assertFollowed();
+    }
+
+    @Test
+    void a_restore_has_the_tenants_and_the_settings_of_its_time() throws IOException {
+        tenancy.add("shop").put("k", 10);
+        start(stage.agent);
+        Instant early = now();
+        world.sleep(SECOND);
+        tenancy.changeSettings("acme");
+        tenancy.remove("shop");
+        tenancy.add("late").put("k", 10);
+        world.sleep(20 * SECOND);
+
+        Tenancy.All then = tenancy.restore(early);
+        assertThat(then.tenants()).containsOnlyKeys("acme", "shop");
+        assertThat(then.tenants().get("acme").record().getHostsList()).containsExactly("host1");
+        assertThat(then.formerHosts()).isEmpty();
+        tenancy.assertBackedUp();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void an_empty_or_awaiting_tenant_never_becomes_the_newest_point(boolean awaits)
+            throws IOException {
+        start(stage.agent);
+        tenancy.remove("acme");
+        var unused =
+                stage.source.cluster.addTenant("acme", TenantSettings.getDefaultInstance(), awaits);
+        world.sleep(MINUTE);
+
+        assertThat(stage.agent.isReady()).isTrue();
+        assertThat(new PointSearch(catalogOf("acme"), 0).newest().revision())
+                .isEqualTo(acme.now().revision());
+        Tenancy.All all = tenancy.restore(null);
+        assertThat(all.tenants().get("acme").state()).isNull();
+        assertThat(all.warnings()).contains("serve nobody", "acme");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bases", "segments"})
+    void a_tenant_with_a_changed_file_awaits_its_data_and_the_others_come_back(String folder)
+            throws IOException {
+        Source shop = tenancy.add("shop");
+        start(stage.agent);
+        for (int i = 0; i < 3; i++) {
+            acme.put("k", 10);
+            world.sleep(10 * SECOND);
+        }
+        stage.agent.kill();
+        List<String> names = stage.bucket.names("tenants/acme/" + folder);
+        stage.bucket.change(names.get(Math.max(0, names.size() - 2)));
+
+        Tenancy.All all = tenancy.restore(null);
+
+        assertThat(all.tenants().get("acme").state()).isNull();
+        assertThat(all.tenants().get("acme").record().getHostsList()).containsExactly("host1");
+        assertThat(all.tenants().get("shop").state()).isEqualTo(shop.now());
+        assertThat(all.warnings()).contains("acme", "was changed").doesNotContain("shop");
+    }
+
+    @Test
+    void the_lost_base_of_an_idle_tenant_is_replaced() throws IOException {
+        start(stage.agent);
+        stage.bucket.names("tenants/acme/bases").forEach(stage.bucket::lose);
+        world.sleep(20 * SECOND);
+        tenancy.assertBackedUp();
+    }
+
+    @Test
+    void what_was_read_of_a_tenant_is_stored_when_the_cluster_is_gone() throws IOException {
+        start(stage.agent);
+        for (int i = 0; i < 2; i++) {
+            acme.put("k", 10);
+            world.sleep(1500);
+        }
+        stage.source.cluster.down = true;
+        stage.source.cluster.disconnect();
+        world.sleep(3 * SECOND);
+        tenancy.assertBackedUp();
+    }
+
+    @Test
+    void the_backup_of_a_removed_tenant_expires_with_the_last_point_that_has_it()
+            throws IOException {
+        stage.settings =
+                new AgentSettings(
+                        Duration.ofSeconds(5),
+                        Duration.ofMinutes(1),
+                        Duration.ofMinutes(2),
+                        1 << 30);
+        start(stage.agent);
+        Instant time = now();
+        tenancy.remove("acme");
+        world.sleep(100 * SECOND);
+        assertThat(tenancy.restore(time).tenants().get("acme").state()).isEqualTo(acme.now());
+
+        world.sleep(4 * MINUTE);
+
+        assertThat(stage.bucket.names("tenants")).isEmpty();
+        assertThat(stage.bucket.names("tenant-names")).isEmpty();
+    }
+
+    @Test
+    void a_tenant_may_compact_while_the_standby_and_the_location_are_away() throws IOException {
+        start(stage.agent, stage.follower);
+        world.sleep(5 * SECOND);
+        stage.standby.down = true;
+        stage.standby.disconnect();
+        stage.bucket.down = true;
+        for (int i = 0; i < 10; i++) {
+            acme.change();
+            acme.put("k", 10);
+            world.sleep(6 * SECOND);
+            acme.compact(0);
+        }
+        stage.standby.down = false;
+        stage.bucket.down = false;
+        world.sleep(20 * SECOND);
+
+        tenancy.assertBackedUp();
+        tenancy.assertFollowed();
+        assertThat(stage.agent.lines).noneMatch(line -> line.contains("gap"));
+    }
+
+    @Test
+    void imports_above_the_rate_of_a_tenant_wait_without_a_second_copy() {
+        acme.putAll("many/", 200, 1000);
+        stage.standby.addTenant("acme", TenantSettings.getDefaultInstance(), true).limited = true;
+        stage.follower.start();
+        world.sleep(MINUTE);
+        assertThat(stage.follower.isReady()).isFalse();
+
+        stage.standby.tenants.get("acme").limited = false;
+        world.sleep(10 * SECOND);
+
+        tenancy.assertFollowed();
+        assertThat(stage.follower.lines)
+                .filteredOn(line -> line.matches(".*taking a snapshot.* tenant=acme"))
+                .hasSize(1);
+    }
+}

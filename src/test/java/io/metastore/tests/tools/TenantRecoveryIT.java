@@ -1,0 +1,343 @@
+package io.metastore.tests.tools;
+
+import static io.metastore.tests.client.Requests.get;
+import static io.metastore.tests.client.Requests.put;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.GrpcSslContexts;
+import io.metastore.api.tenant.AddTenantRequest;
+import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantLimits;
+import io.metastore.api.tenant.TenantSettings;
+import io.metastore.tests.client.Await;
+import io.metastore.tests.client.Client;
+import io.metastore.tests.client.Tenants;
+import io.metastore.tests.cluster.Folders;
+import io.metastore.tests.cluster.Launcher;
+import io.metastore.tests.cluster.Member;
+import io.metastore.tests.cluster.Product;
+import io.metastore.tests.cluster.Storage;
+import io.metastore.tests.junit.OnCluster;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A cluster of tenants is lost, with TLS, users and default settings. */
+@OnCluster(members = 1, storages = Storage.MEMORY, products = Product.METASTORE)
+@Tag("operations")
+final class TenantRecoveryIT {
+    private static final Duration SOON = Duration.ofMinutes(1);
+
+    private final Launcher launcher;
+    private final Path scratch;
+    private final Path certs;
+    private final String backup;
+
+    /** A member with a second client port, for TLS. */
+    private record Site(Member member, String url) {}
+
+    TenantRecoveryIT(Launcher launcher) {
+        this.launcher = launcher;
+        scratch = launcher.newDirectory();
+        certs = scratch.resolve("certs");
+        backup = scratch.resolve("backup").toString();
+        for (String words : List.of("ca", "member member", "client root")) {
+            certificate(words, certs);
+        }
+    }
+
+    @Test
+    void one_command_brings_back_all_tenants_as_they_were() throws IOException {
+        Site site = startWithUsers();
+        try (Client root = root(site);
+                var agent = start(site, "backup run " + backup)) {
+            var tenants = new Tenants(root);
+            addTenants(root);
+            tenants.addOpen("gone");
+            root.inTenant("gone").kv().put(put("k", "gone"));
+            awaitLog(
+                    agent,
+                    "can restore .* tenant=acme",
+                    "can restore .* tenant=shop",
+                    "can restore .* tenant=gone");
+            Instant early = Instant.now().plusSeconds(3).truncatedTo(ChronoUnit.SECONDS);
+            Await.until("that second is over", SOON, () -> Instant.now().isAfter(early));
+            tenants.remove("gone");
+            tenants.set(
+                    "acme",
+                    TenantSettings.newBuilder()
+                            .setLimits(TenantLimits.newBuilder().setWatchers(77)));
+            tenants.add(Tenants.request("waiting").setAwaitsData(true));
+            root.inTenant("shop").kv().put(put("k", "last"));
+            Map<String, TenantSettings> settings = settings(root);
+            Await.pause(Duration.ofSeconds(3));
+            assertThat(succeed(site, "snapshot save " + scratch.resolve("all.db")).err())
+                    .contains("no data of these tenants", ": waiting");
+
+            site.member().kill();
+            awaitLog(agent, "cannot read the changes");
+            Await.until(
+                    "the last changes are stored",
+                    SOON,
+                    () ->
+                            succeed(site, "backup list --tenant=shop " + backup)
+                                    .out()
+                                    .endsWith(" to 3\n"));
+            assertThat(succeed(site, "backup verify --max-age=5m " + backup).out())
+                    .contains("tenant acme: base", "tenant gone: base");
+            assertThat(
+                            succeed(
+                                            site,
+                                            "backup export --tenant=acme --before="
+                                                    + early
+                                                    + " "
+                                                    + backup)
+                                    .out())
+                    .contains("of acme");
+            assertThat(
+                            succeed(
+                                            site,
+                                            "backup restore -w json --before=%s --data-dir=%s %s"
+                                                    .formatted(
+                                                            early,
+                                                            scratch.resolve("early"),
+                                                            backup))
+                                    .out())
+                    .contains("\"tenants\":3", "\"awaitingData\":[]", "\"warnings\":[]");
+            assertThat(
+                            succeed(
+                                            site,
+                                            "snapshot restore --data-dir=%s %s"
+                                                    .formatted(
+                                                            scratch.resolve("all"),
+                                                            scratch.resolve("all.db")))
+                                    .err())
+                    .contains("serve nobody", ": waiting");
+            Folders.delete(site.member().dataDir());
+            site.member().restore(Path.of(backup));
+            start(site);
+
+            try (Client again = root(site);
+                    Client former = site.member().connect("gone");
+                    Client waiting = site.member().connect("waiting")) {
+                assertThat(settings(again)).isEqualTo(settings);
+                assertThat(value(again.inTenant("shop"))).isEqualTo("last");
+                assertThatAcmeIsServed(site);
+                assertThatThrownBy(() -> value(former)).hasMessageContaining("lead to no tenant");
+                assertThatThrownBy(() -> value(waiting)).hasMessageContaining("UNAVAILABLE");
+                awaitLog(agent, "can restore timeline 2 .* tenant=acme");
+
+                new Tenants(again).addOpen("gone");
+                new Tenants(again).remove("acme");
+                succeed(site, "tenant restore acme " + backup);
+                assertThatAcmeIsServed(site);
+                succeed(site, "tenant restore gone " + backup);
+                assertThat(value(again.inTenant("gone"))).isEqualTo("gone");
+                succeed(
+                        site,
+                        "tenant restore waiting --from-tenant=shop " + scratch.resolve("all.db"));
+                assertThat(value(again.inTenant("waiting"))).isEqualTo("last");
+            }
+        }
+    }
+
+    @Test
+    void one_command_promotes_all_tenants() throws IOException {
+        Site old = startWithUsers();
+        Site standby = start(prepare());
+        String from =
+                " --from=%s --from-cacert=%2$s/ca.crt --from-cert=%2$s/root.crt --from-key=%2$s/root.key"
+                        .formatted(old.url(), certs);
+        try (Client root = root(old);
+                Client there = root(standby)) {
+            addTenants(root);
+            try (var unused = start(standby, "standby follow" + from)) {
+                Await.until(
+                        "the standby knows what it lacks",
+                        SOON,
+                        () ->
+                                run(standby, "standby status")
+                                        .out()
+                                        .contains("--all-tenants): acme, shop"));
+                assertThat(run(standby, "standby status --all-tenants").exitCode()).isEqualTo(3);
+            }
+            try (var unused = start(standby, "standby follow --all-tenants" + from)) {
+                Await.until(
+                        "all are followed",
+                        SOON,
+                        () -> run(standby, "standby status --all-tenants").exitCode() == 0);
+                assertThat(settings(there)).isEqualTo(settings(root));
+                // Longer than a standby may lag.
+                Await.pause(Duration.ofSeconds(12));
+                assertThat(succeed(standby, "standby status --all-tenants").out())
+                        .containsPattern("acme .* standby");
+                assertThat(run(standby, "standby promote --all-tenants --accept-data-loss").err())
+                        .contains("still responds");
+            }
+            root.inTenant("shop").kv().put(put("k", "lost"));
+            old.member().kill();
+
+            assertThat(succeed(standby, "standby promote --accept-data-loss").err())
+                    .contains("only the tenant default", "acme, shop");
+            assertThat(succeed(standby, "standby promote --all-tenants --accept-data-loss").out())
+                    .contains("All 2 tenants");
+            assertThatAcmeIsServed(standby);
+            start(old);
+            assertThat(succeed(standby, "standby lost --all-tenants" + from).out())
+                    .isEqualTo(
+                            "{\"tenant\":\"shop\",\"lost\":{\"key\":\"k\",\"value\":\"lost\"}}\n");
+        }
+    }
+
+    /** One with a CA, and one with a password. */
+    private void addTenants(Client root) throws IOException {
+        for (String words : List.of("ca --name=acme", "client own")) {
+            certificate(words, scratch.resolve("acme"));
+        }
+        var acme = AddTenantRequest.newBuilder().setName("acme");
+        acme.getSettingsBuilder()
+                .getAuthoritiesBuilder()
+                .addValues(Files.readString(scratch.resolve("acme/ca.crt")));
+        new Tenants(root).add(acme);
+        new Tenants(root).add(Tenants.request("shop").setRootPassword("secret"));
+        for (String name : List.of("acme", "shop")) {
+            root.inTenant(name).kv().put(put("k", "of " + name));
+        }
+    }
+
+    private void assertThatAcmeIsServed(Site site) throws IOException {
+        try (Client acme = connect(site, scratch.resolve("acme"), "own")) {
+            assertThat(value(acme)).isEqualTo("of acme");
+            acme.kv().put(put("more", "v"));
+        }
+    }
+
+    private static Map<String, TenantSettings> settings(Client root) {
+        return root
+                .tenants()
+                .listTenants(ListTenantsRequest.getDefaultInstance())
+                .getTenantsList()
+                .stream()
+                .collect(Collectors.toMap(TenantInfo::getName, TenantInfo::getSettings));
+    }
+
+    private static String value(Client client) {
+        return client.kv().range(get("k")).getKvs(0).getValue().toStringUtf8();
+    }
+
+    private static void certificate(String words, Path directory) {
+        io.metastore.tests.cluster.Tool.METASTORE.run(
+                List.of("cert %s --dir=%s".formatted(words, directory).split(" ", -1)));
+    }
+
+    private Site prepare() {
+        return new Site(
+                launcher.prepare().member(0), launcher.freeUrl().replace("http:", "https:"));
+    }
+
+    @CanIgnoreReturnValue
+    private Site start(Site site) throws IOException {
+        site.member()
+                .start(
+                        "--listen-client-urls=" + site.member().clientUrl() + "," + site.url(),
+                        "--cert-file=" + certs.resolve("member.crt"),
+                        "--key-file=" + certs.resolve("member.key"),
+                        "--trusted-ca-file=" + certs.resolve("ca.crt"),
+                        "--client-cert-auth");
+        try (Client root = root(site)) {
+            Await.until("it serves", SOON, () -> isServing(root));
+        }
+        return site;
+    }
+
+    private Site startWithUsers() throws IOException {
+        Site site = start(prepare());
+        for (String words :
+                List.of(
+                        "user add root --no-password",
+                        "user grant-role root root",
+                        "auth enable")) {
+            succeed(site, words);
+        }
+        return site;
+    }
+
+    private static boolean isServing(Client root) {
+        try {
+            root.reconnect();
+            return root.kv().range(get("k")).hasHeader();
+        } catch (StatusRuntimeException starting) {
+            return false;
+        }
+    }
+
+    private Client root(Site site) throws IOException {
+        return connect(site, certs, "root");
+    }
+
+    private Client connect(Site site, Path directory, String name) throws IOException {
+        SslContextBuilder tls =
+                SslContextBuilder.forClient()
+                        .trustManager(certs.resolve("ca.crt").toFile())
+                        .keyManager(
+                                directory.resolve(name + ".crt").toFile(),
+                                directory.resolve(name + ".key").toFile());
+        return new Client(
+                URI.create(site.url()).getPort(),
+                GrpcSslContexts.configure(tls, SslProvider.JDK).build());
+    }
+
+    private static void awaitLog(RunningTool tool, String... patterns) {
+        for (String pattern : patterns) {
+            var unused =
+                    Await.happens(SOON, () -> Pattern.compile(pattern).matcher(tool.err()).find());
+            assertThat(tool.err()).containsPattern(pattern);
+        }
+    }
+
+    private RunningTool start(Site site, String words) {
+        return RunningTool.start(
+                scratch,
+                Map.of(
+                        "ETCDCTL_ENDPOINTS",
+                        site.url(),
+                        "ETCDCTL_CACERT",
+                        certs + "/ca.crt",
+                        "ETCDCTL_CERT",
+                        certs + "/root.crt",
+                        "ETCDCTL_KEY",
+                        certs + "/root.key",
+                        "TMPDIR",
+                        scratch.toString()),
+                words.split(" ", -1));
+    }
+
+    private Tool run(Site site, String words) {
+        try (var tool = start(site, words)) {
+            return tool.awaitEnd();
+        }
+    }
+
+    @CanIgnoreReturnValue
+    private Tool succeed(Site site, String words) {
+        Tool tool = run(site, words);
+        assertThat(tool.exitCode()).as("%s: %s", words, tool).isZero();
+        return tool;
+    }
+}
