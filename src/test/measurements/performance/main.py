@@ -6,6 +6,7 @@ With --ordinary: few writes from the start on, also through a real API server. A
 With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
 With --tenants: many tenants on one member, beside as many etcd processes, and beside each other. It takes 20 minutes.
 With --pools: a move of a tenant, and two clusters beside one. It needs HAProxy.
+With --recovery: the agent and the follower beside many tenants, their restore, and their promotion.
 With --indexes: one member of MetaStore with an index of that many pods.
 The exit code is 1 if a request has failed. A missed goal does not change it.
 """
@@ -25,6 +26,7 @@ from pathlib import Path
 import indexes
 import ordinary
 import pools
+import recovery
 import size
 import speed
 import tenants
@@ -45,7 +47,7 @@ def parser() -> argparse.ArgumentParser:
                                  ("parts with --ordinary", ordinary.PARTS),
                                  ("parts with --size", size.PARTS), ("with --size and --more", size.MORE),
                                  ("parts with --tenants", tenants.PARTS), ("parts with --pools", pools.PARTS),
-                                 ("parts with --indexes", indexes.PARTS)])
+                                 ("parts with --recovery", recovery.PARTS), ("parts with --indexes", indexes.PARTS)])
     made = argparse.ArgumentParser("performance.sh", description=__doc__, epilog=parts,
                                    formatter_class=argparse.RawDescriptionHelpFormatter)
     add = made.add_argument
@@ -58,6 +60,7 @@ def parser() -> argparse.ArgumentParser:
     add("--ordinary", type=positive, nargs="?", const=ordinary.Day.rate, metavar="RATE", help="writes per second (150)")
     add("--tenants", action="store_true", help="measure tenants")
     add("--pools", action="store_true", help="measure pools")
+    add("--recovery", type=positive, nargs="?", const=recovery.Scale.tenants, metavar="TENANTS", help="tenants of 1 MB (1000)")
     add("--size", type=byte_count, help="bytes of all values, such as 4GB")
     add("--value", type=byte_count, default="4KiB", metavar="SIZE", help="with --size: bytes of a value (4KiB)")
     add("--budget", type=byte_count, default="1GiB", metavar="SIZE", help="with --size: --rocksdb-memory-bytes (1GiB)")
@@ -93,7 +96,7 @@ def byte_count(text: str) -> int:
 
 def choose(options: argparse.Namespace) -> tuple[list[str], set[str]]:
     """The products and the parts to measure."""
-    table = next((table for table in (size, ordinary, tenants, pools, indexes) if getattr(options, table.__name__)), speed)
+    table = next((table for table in (size, ordinary, tenants, pools, recovery, indexes) if getattr(options, table.__name__)), speed)
     words = set(options.only.split(",")) - {""}
     if unknown := words - {*PRODUCTS, *table.PARTS, *table.MORE}:
         parser().error(f"--only does not know {', '.join(sorted(unknown))}; see --help")
@@ -129,6 +132,7 @@ def smoke(setup: Setup, report: Report) -> None:
     tenants.measure(setup, report, ["etcd", "memory"], set(tenants.PARTS), tenants.Scale(3, 20, 200, 1000, 1, 4, 2))
     pools.measure(dataclasses.replace(setup, scratch=Path(tempfile.mkdtemp(dir=setup.scratch))), report, ["memory"], set(pools.PARTS),
                   pools.Scale(1, 1, 1, 2, 1))
+    recovery.measure(setup, report, ["memory"], recovery.Scale(10, 2))
     # A new member must need a snapshot, although the log is short.
     store = size.Store(50_000, 256, budget=2**29, heap=2**29, rounds=1, watchers=200, leases=100, pods=400, lease_seconds=5,
                        flags=("--snapshot-count", "400"))
@@ -164,6 +168,9 @@ def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
     if options.pools:
         pools.measure(setup, report, products, parts, pools.Scale())
         return
+    if options.recovery:
+        recovery.measure(setup, report, products, recovery.Scale(options.recovery))
+        return
     for number in range(options.rounds):
         first = number % len(products)
         report.say(f"round {number + 1} of {options.rounds}")
@@ -177,9 +184,10 @@ def main() -> None:
     timing = Timing(1, 1, 0.5, 1, 0.5, 0, repeats=1) if options.smoke else size.TIMING if options.size else Timing()
     if options.warm_up and not options.smoke:
         timing = dataclasses.replace(timing, warm_up=options.warm_up)
-    table = next((name for name in ("smoke", "ordinary", "tenants", "pools", "indexes") if getattr(options, name)), "speed")
+    table = next((name for name in ("smoke", "ordinary", "tenants", "pools", "recovery", "indexes") if getattr(options, name)), "speed")
     name = f"size-{options.size / 1e9:g}GB" if options.size and not options.smoke else table
-    rows = [*speed.ROWS, *ordinary.ROWS, *size.ROWS, *tenants.ROWS, *pools.ROWS, *indexes.rows(options.indexes or indexes.SMOKE.pods)]
+    rows = [*speed.ROWS, *ordinary.ROWS, *size.ROWS, *tenants.ROWS, *pools.ROWS, *recovery.ROWS,
+            *indexes.rows(options.indexes or indexes.SMOKE.pods)]
     report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", rows)
     with tempfile.TemporaryDirectory(prefix="metastore-performance.") as scratch:
         setup = Setup(options.server.resolve(), options.etcd, options.load, Path(scratch), timing)
