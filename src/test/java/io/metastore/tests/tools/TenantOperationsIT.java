@@ -41,6 +41,11 @@ import io.metastore.tests.cluster.Product;
 import io.metastore.tests.cluster.Storage;
 import io.metastore.tests.junit.OnCluster;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,6 +97,13 @@ final class TenantOperationsIT {
             assertThat(agent.metric("tenants_behind")).isEqualTo(1);
             assertThat(agent.metric("ready")).isZero();
             assertThat(agent.page("/readyz")).isEmpty();
+            Await.until(
+                    "the member is told",
+                    SOON,
+                    () -> reports("default").contains("tenants are not ready: late"));
+            assertThat(reports("default")).contains("\"ready\":false");
+            assertThat(reports("late")).contains("\"ready\":false");
+            assertThat(reports("early")).contains("\"ready\":true");
             Files.delete(obstacle);
             awaitLog(agent, "can restore timeline 1 .* tenant=late");
             agent.await("ready", 1);
@@ -336,6 +348,22 @@ final class TenantOperationsIT {
                     return count;
                 },
                 task -> new Thread(task).start());
+    }
+
+    /** What the console shows in a tenant. */
+    private String reports(String tenant) {
+        try {
+            URLConnection connection =
+                    URI.create(member.clientUrl() + "/api/v1/recent/backups")
+                            .toURL()
+                            .openConnection();
+            connection.setRequestProperty(OwnHeaders.TENANT.name(), tenant);
+            try (InputStream in = connection.getInputStream()) {
+                return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void awaitStored(String tenant, long revision) {

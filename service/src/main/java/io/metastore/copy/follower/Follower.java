@@ -160,7 +160,7 @@ public final class Follower {
             }
             wasStandby = state.getMode() != Mode.PRIMARY;
             if (state.getObstacle().startsWith(OTHER_HISTORY)) {
-                log.log("cannot follow any more: " + state.getObstacle());
+                log.failed("follow any more", new ExplainedFailure(state.getObstacle()));
                 return End.BROKEN;
             }
             if (isFree(state) && !follow(seen)) {
@@ -238,7 +238,7 @@ public final class Follower {
                 log.log("trying again, in case this passes: " + obstacle);
                 return true;
             }
-            log.log("cannot follow any more: " + obstacle);
+            log.failed("follow any more", new ExplainedFailure(obstacle));
             status.seen(
                     target.changeMode(
                             Epoch.claim(source, sourceId, epoch.status()).setObstacle(obstacle)));
@@ -336,7 +336,8 @@ public final class Follower {
                     } else {
                         epoch.sendLeases(step);
                     }
-                });
+                },
+                epoch::flush);
         epoch.check();
         if (epoch.lacksIndexes() && !hasMissedIndexes) {
             hasMissedIndexes = true;

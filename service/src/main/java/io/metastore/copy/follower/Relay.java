@@ -43,6 +43,7 @@ final class Relay implements AutoCloseable {
     private final CompletableFuture<Base> copy = new CompletableFuture<>();
     private final CompletableFuture<FeedBreak> thread;
     private final Reader reader;
+    private final boolean visited;
     private volatile long sourceRevision;
 
     /**
@@ -60,6 +61,7 @@ final class Relay implements AutoCloseable {
         this.source = source.another();
         this.host = source.host();
         this.status = status;
+        this.visited = visited;
         this.snapshot = work.resolve(UUID.randomUUID() + ".copy");
         this.spool = new Spool<>(host, work, status.spoolBytesMax, status.spoolBytes);
         this.reader = new Reader(from, standby == null ? null : Users.version(standby), work);
@@ -123,8 +125,14 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    /** Passes on some whole revisions and marks, if there are any in time. */
-    void poll(long millis, Consumer<Changes> receiver) throws FeedBreak, IOException {
+    /**
+     * Passes on some whole revisions and marks, if there are any in time.
+     *
+     * @param confirm waits for the standby. If the relay outlasts the epoch, they must stay in the
+     *     spool until then
+     */
+    void poll(long millis, Consumer<Changes> receiver, Runnable confirm)
+            throws FeedBreak, IOException {
         boolean ended = thread.isDone();
         Spool.Item<Place> batch = spool.first(ended ? 0 : millis);
         if (batch != null) {
@@ -135,6 +143,9 @@ final class Relay implements AutoCloseable {
                             in.readMessage(
                                     Changes.parser(), ExtensionRegistryLite.getEmptyRegistry()));
                 }
+            }
+            if (visited) {
+                confirm.run();
             }
             spool.removeFirst();
         } else if (ended) {
@@ -268,7 +279,7 @@ final class Relay implements AutoCloseable {
                 diskFails &= openBytes <= LARGE_BYTES;
                 completeBytes = batch.size();
                 reached = after;
-                if (spool.isShort() || completeBytes >= BATCH_BYTES) {
+                if ((spool.isShort() && !visited) || completeBytes >= BATCH_BYTES) {
                     flush();
                 }
             }

@@ -25,6 +25,7 @@ import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
 import io.metastore.command.TenantChange;
 import io.metastore.command.TenantChange.Action;
+import io.metastore.command.TenantHistory;
 import io.metastore.command.TenantOutcome;
 import io.metastore.command.TenantOutcome.Rejection;
 import io.metastore.command.TenantRecord;
@@ -505,7 +506,9 @@ public final class TenantService {
                 .thenApplyAsync(
                         missing -> {
                             ListTenantsResponse.Builder response =
-                                    listing(false).addAllMissing(missing).addAllWarnings(trust.chains());
+                                    listing(false)
+                                            .addAllMissing(missing)
+                                            .addAllWarnings(trust.chains());
                             tenants.forEach(
                                     tenant ->
                                             response.addTenants(

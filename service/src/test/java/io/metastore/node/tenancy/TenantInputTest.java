@@ -9,6 +9,7 @@ import io.metastore.api.tenant.TenantSettings;
 import io.metastore.command.TenantRecord;
 import io.metastore.node.SoloMember;
 import io.metastore.node.access.Caller;
+import io.metastore.tenant.TenantAuthorities;
 import io.metastore.tls.AuthorityIndex;
 import io.metastore.tls.Identity;
 import io.metastore.tls.KeyFiles;
@@ -199,7 +200,7 @@ class TenantInputTest {
                                                         .addValues(
                                                                 pem(top) + pem(red) + pem(middle)))
                                 .getAuthoritiesList())
-                .containsExactly(TenantTrust.authority(red.certificate()));
+                .containsExactly(TenantAuthorities.of(red.certificate()));
 
         add("green", false, pem(green) + pem(middle) + pem(top));
 
