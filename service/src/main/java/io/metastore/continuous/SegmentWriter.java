@@ -7,7 +7,6 @@ import io.metastore.feed.Mark;
 import io.metastore.feed.Position;
 import io.metastore.feed.SegmentHeader;
 import io.metastore.feed.SegmentHeaderOrBuilder;
-import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -41,6 +40,13 @@ public final class SegmentWriter {
 
     private SegmentHeader.Builder header;
     private ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+
+    /**
+     * What is not compressed yet. A compressor takes 300 KB, so a small segment gets one only when
+     * it is sealed.
+     */
+    private ByteArrayOutputStream plain = new ByteArrayOutputStream();
+
     private @Nullable OutputStream body;
     private long bodyBytes;
     private boolean partial;
@@ -106,12 +112,19 @@ public final class SegmentWriter {
     }
 
     private void write(Changes step) throws IOException {
-        if (body == null) {
-            body = new BufferedOutputStream(new FastGzip(compressed), BUFFER_BYTES);
-        }
-        step.writeDelimitedTo(body);
+        step.writeDelimitedTo(plain);
         bodyBytes += step.getSerializedSize();
         partial = step.getPartial();
+        if (plain.size() >= BUFFER_BYTES) {
+            var unused = compress();
+        }
+    }
+
+    private OutputStream compress() throws IOException {
+        body = body == null ? new FastGzip(compressed) : body;
+        plain.writeTo(body);
+        plain.reset();
+        return body;
     }
 
     /**
@@ -128,7 +141,7 @@ public final class SegmentWriter {
 
     /** Whether all that was added is in finished segments. */
     public boolean isSealed() {
-        return body == null;
+        return body == null && plain.size() == 0;
     }
 
     /** What follows has the users of that time; for 0, those of the cluster. Between revisions. */
@@ -196,13 +209,13 @@ public final class SegmentWriter {
      * dropped, and the position goes back to its start.
      */
     public void seal() throws IOException {
-        if (body == null) {
+        if (isSealed()) {
             return;
         }
         Base waiting = nextBase;
         nextBase = null;
         try {
-            body.close();
+            compress().close();
             if (!partial) {
                 SegmentHeader done = header.build();
                 byte[] file = location.encode(done, compressed);
@@ -214,6 +227,7 @@ public final class SegmentWriter {
         } finally {
             header = empty.toBuilder();
             compressed = new ByteArrayOutputStream();
+            plain = new ByteArrayOutputStream();
             body = null;
             bodyBytes = 0;
             partial = false;

@@ -197,7 +197,8 @@ public final class Feed implements AutoCloseable {
                 var unused = host.await(job.result, periodMillis);
             }
             reader().hurry();
-            for (long before = marks; marks == before || !reader().hasCaughtUp(); ) {
+            for (long before = marks;
+                    marks == before || !reader().hasCaughtUp() || reader().awaitsRepetition(); ) {
                 poll();
             }
         } while (job != null);

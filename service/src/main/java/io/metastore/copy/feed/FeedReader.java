@@ -168,6 +168,14 @@ final class FeedReader implements AutoCloseable {
         return marked && sight == null && open == null;
     }
 
+    /**
+     * Whether the events of its first revision are still to come. Unread, they would stay in the
+     * buffers of the network.
+     */
+    boolean awaitsRepetition() {
+        return checking && position.getRevision() > compactRevision;
+    }
+
     /** Goes on with another watch, on the same connection. It must have caught up. */
     void watchAgain(Watch.Form form) {
         watch.close();
