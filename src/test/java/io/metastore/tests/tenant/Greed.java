@@ -356,7 +356,7 @@ final class Greed implements AutoCloseable {
     private void holdOldStates() {
         for (Client reader :
                 List.of(member.connect(), connect(), signIn(member, QUIET), member.connect())) {
-            fill(600, 60_000);
+            fill(660, 60_000);
             send(
                     kept(reader),
                     MaintenanceGrpc.getSnapshotMethod(),
@@ -364,7 +364,7 @@ final class Greed implements AutoCloseable {
                     SnapshotRequest.getDefaultInstance());
             empty();
         }
-        fill(600, 60_000);
+        fill(660, 60_000);
     }
 
     private void fill(int keys, int valueBytes) {
