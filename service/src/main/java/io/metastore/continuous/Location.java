@@ -9,6 +9,7 @@ import io.metastore.feed.SegmentHeader;
 import io.metastore.jdk.Digests;
 import io.metastore.jdk.ProgressListener;
 import io.metastore.text.ExplainedFailure;
+import io.metastore.text.Reasons;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -90,7 +91,12 @@ public final class Location {
 
     /** Like {@link #create}, for a tenant of this cluster. */
     public Location createTenant(String name) throws IOException {
-        return create(TenantLocations.of(shelf, name), key);
+        Shelf own = TenantLocations.of(shelf, name);
+        try {
+            return create(own, key);
+        } catch (IOException e) {
+            throw new IOException(own.show("") + ": " + Reasons.of(e), e);
+        }
     }
 
     public boolean isOfTenant() {
