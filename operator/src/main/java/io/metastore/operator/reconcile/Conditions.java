@@ -6,6 +6,11 @@ import io.metastore.operator.api.UpgradeFinish;
 import io.metastore.operator.manifest.OwnClients;
 import io.metastore.operator.plan.Decision;
 import io.metastore.operator.plan.ImageVerdict;
+import io.metastore.operator.reconcile.backup.BackupState;
+import io.metastore.operator.reconcile.cluster.ImageChoice;
+import io.metastore.operator.reconcile.cluster.Levels;
+import io.metastore.operator.reconcile.cluster.Outcome;
+import io.metastore.operator.reconcile.cluster.Separation;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -13,22 +18,22 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the conditions of a status. Transition times change only when a condition changes. */
-final class Conditions {
-    static final String AVAILABLE = "Available";
-    static final String PROGRESSING = "Progressing";
-    static final String DEGRADED = "Degraded";
+public final class Conditions {
+    public static final String AVAILABLE = "Available";
+    public static final String PROGRESSING = "Progressing";
+    public static final String DEGRADED = "Degraded";
 
     private final Clock clock;
     private final List<Condition> before;
     private final @Nullable Long generation;
 
-    Conditions(Clock clock, @Nullable List<Condition> before, @Nullable Long generation) {
+    public Conditions(Clock clock, @Nullable List<Condition> before, @Nullable Long generation) {
         this.clock = clock;
         this.before = before == null ? List.of() : before;
         this.generation = generation;
     }
 
-    List<Condition> of(Outcome outcome, boolean quorum) {
+    public List<Condition> of(Outcome outcome, boolean quorum) {
         boolean corrupt = outcome.reason().equals(Decision.Reason.Corrupt.name());
         boolean available = quorum && !corrupt;
         String fine =
@@ -47,12 +52,12 @@ final class Conditions {
                         outcome.isDegraded() ? outcome.text() : ""));
     }
 
-    Condition of(Levels levels, UpgradeFinish finish) {
+    public Condition of(Levels levels, UpgradeFinish finish) {
         return condition(
                 Levels.CONDITION, levels.isFinished(), levels.reason(), levels.message(finish));
     }
 
-    Condition of(ImageVerdict image) {
+    public Condition of(ImageVerdict image) {
         String status =
                 switch (image.stage()) {
                     case Accepted -> "True";
@@ -62,11 +67,11 @@ final class Conditions {
         return condition(ImageChoice.CONDITION, status, image.stage().name(), image.text());
     }
 
-    Condition of(Finding finding) {
+    public Condition of(Finding finding) {
         return condition(finding.type(), finding.status(), finding.reason(), finding.message());
     }
 
-    Condition of(Separation separation) {
+    public Condition of(Separation separation) {
         return condition(
                 OwnClients.CONDITION,
                 separation.status(),
@@ -74,7 +79,7 @@ final class Conditions {
                 separation.message());
     }
 
-    Condition of(BackupState.Continuous backup) {
+    public Condition of(BackupState.Continuous backup) {
         return condition(
                 BackupState.CONDITION, backup.current(), backup.reason(), backup.message());
     }
@@ -100,7 +105,7 @@ final class Conditions {
                 .build();
     }
 
-    static Optional<Condition> find(@Nullable List<Condition> conditions, String type) {
+    public static Optional<Condition> find(@Nullable List<Condition> conditions, String type) {
         return conditions == null
                 ? Optional.empty()
                 : conditions.stream().filter(c -> type.equals(c.getType())).findFirst();

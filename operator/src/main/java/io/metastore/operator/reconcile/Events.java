@@ -22,13 +22,13 @@ public class Events {
     private final MeterRegistry metrics;
     private final Clock clock;
 
-    Events(KubernetesClient client, MeterRegistry metrics, Clock clock) {
+    public Events(KubernetesClient client, MeterRegistry metrics, Clock clock) {
         this.client = client;
         this.metrics = metrics;
         this.clock = clock;
     }
 
-    void tell(HasMetadata resource, String reason, String text, boolean warning) {
+    public void tell(HasMetadata resource, String reason, String text, boolean warning) {
         ObjectMeta about = resource.getMetadata();
         LOG.infof(
                 "%s=%s/%s reason=%s %s",

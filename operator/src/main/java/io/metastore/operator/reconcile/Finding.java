@@ -10,26 +10,26 @@ import org.jspecify.annotations.Nullable;
  * @param status True, False or Unknown
  * @param warning whether the user should act, and gets an event for each new reason
  */
-record Finding(String type, String status, String reason, String message, boolean warning) {
-    static Finding holds(String type, String reason, String message) {
+public record Finding(String type, String status, String reason, String message, boolean warning) {
+    public static Finding holds(String type, String reason, String message) {
         return new Finding(type, "True", reason, message, false);
     }
 
     /** It does not hold, and nobody has to act. */
-    static Finding lacks(String type, String reason, String message) {
+    public static Finding lacks(String type, String reason, String message) {
         return new Finding(type, "False", reason, message, false);
     }
 
-    static Finding fails(String type, String reason, String message) {
+    public static Finding fails(String type, String reason, String message) {
         return new Finding(type, "False", reason, message, true);
     }
 
-    static Finding unknown(String type, String reason, String message) {
+    public static Finding unknown(String type, String reason, String message) {
         return new Finding(type, "Unknown", reason, message, false);
     }
 
     /** Whether it is a warning that these conditions do not have yet. */
-    boolean isNewWarning(@Nullable List<Condition> before) {
+    public boolean isNewWarning(@Nullable List<Condition> before) {
         return warning
                 && Conditions.find(before, type)
                         .filter(condition -> reason.equals(condition.getReason()))

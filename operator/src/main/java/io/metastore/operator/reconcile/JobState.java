@@ -5,12 +5,12 @@ import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import java.util.stream.Stream;
 
 /** The state of a job. */
-enum JobState {
+public enum JobState {
     RUNNING,
     COMPLETE,
     FAILED;
 
-    static JobState of(Job job) {
+    public static JobState of(Job job) {
         if (job.getStatus() == null) {
             return RUNNING;
         }

@@ -22,19 +22,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds out why a job does not start, or why it has failed. Any thread. */
-final class JobTroubles {
+public final class JobTroubles {
     private static final String JOB_LABEL = "batch.kubernetes.io/job-name";
     private static final int MESSAGE_LENGTH_MAX = 500;
     private static final Pattern ERROR = Pattern.compile("(?m)^metastore: (?!warning)");
 
     private final KubernetesClient client;
 
-    JobTroubles(KubernetesClient client) {
+    public JobTroubles(KubernetesClient client) {
         this.client = client;
     }
 
     /** What keeps an unfinished job from running; empty if nothing is known to. */
-    Optional<String> obstacle(Job job) {
+    public Optional<String> obstacle(Job job) {
         List<Pod> pods = pods(job);
         if (pods.isEmpty()) {
             // Only an event tells that the API server has rejected the pod.
@@ -48,7 +48,7 @@ final class JobTroubles {
     }
 
     /** Why a pod that is restarted after each failure does not run; empty if nothing is known. */
-    Optional<String> of(Pod pod) {
+    public Optional<String> of(Pod pod) {
         if ("Pending".equals(pod.getStatus().getPhase())) {
             return obstacle(pod).map(JobTroubles::start);
         }
@@ -74,12 +74,12 @@ final class JobTroubles {
     }
 
     /** The last lines that a pod of a failed job has printed, or else what Kubernetes says. */
-    String lastWords(Job job) {
+    public String lastWords(Job job) {
         return words(job, JobTroubles::end);
     }
 
     /** The same from the first error on, for a command that goes on after it. */
-    String firstError(Job job) {
+    public String firstError(Job job) {
         return words(job, JobTroubles::fromError);
     }
 

@@ -22,7 +22,7 @@ public class MemberConnections {
     /** What was made from the secret of each cluster, by the UID of the cluster. */
     private final Map<String, Used> used = new ConcurrentHashMap<>();
 
-    MemberConnections(KubernetesClient client) {
+    public MemberConnections(KubernetesClient client) {
         this.client = client;
     }
 
@@ -32,7 +32,7 @@ public class MemberConnections {
      * @param targets host and port of each member, by ordinal
      * @return empty while the certificate does not exist
      */
-    Map<Integer, MemberAddress> to(MetaStoreCluster cluster, Map<Integer, String> targets) {
+    public Map<Integer, MemberAddress> to(MetaStoreCluster cluster, Map<Integer, String> targets) {
         Names names = Names.of(cluster);
         Map<Integer, MemberAddress> addresses = new TreeMap<>();
         if (!names.tls()) {
@@ -60,7 +60,7 @@ public class MemberConnections {
     }
 
     /** Connects to a cluster with the certificate in a secret. */
-    static ClusterTls tls(String host, Secret secret) {
+    public static ClusterTls tls(String host, Secret secret) {
         return ClusterTls.of(
                 TlsSecrets.text(secret, TlsSecrets.AUTHORITY),
                 TlsSecrets.text(secret, TlsSecrets.CERTIFICATE),

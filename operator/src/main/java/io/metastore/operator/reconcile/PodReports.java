@@ -27,12 +27,12 @@ public class PodReports {
     private final MemberCalls calls;
     private final ExecutorService threads = Executors.newFixedThreadPool(QUESTIONS_MAX);
 
-    PodReports(MemberCalls calls) {
+    public PodReports(MemberCalls calls) {
         this.calls = calls;
     }
 
     /** The responses of the running pods, by ordinal. */
-    Map<Integer, MemberResponse> ask(Map<Integer, MemberAddress> addresses) {
+    public Map<Integer, MemberResponse> ask(Map<Integer, MemberAddress> addresses) {
         Map<Integer, CompletableFuture<MemberResponse>> asked = new TreeMap<>();
         addresses.forEach(
                 (ordinal, address) ->
@@ -49,7 +49,7 @@ public class PodReports {
      * The linearizable member list, from the leader if possible, otherwise from a member that knows
      * one.
      */
-    Optional<List<MemberEntry>> members(
+    public Optional<List<MemberEntry>> members(
             Map<Integer, MemberAddress> addresses, Map<Integer, MemberReport> reports) {
         return reports.entrySet().stream()
                 .filter(report -> report.getValue().leaderId() != 0)
@@ -64,14 +64,14 @@ public class PodReports {
     }
 
     /** Host and port for the clients of a running pod. */
-    static Optional<String> target(Pod pod) {
+    public static Optional<String> target(Pod pod) {
         return Optional.ofNullable(pod.getStatus().getPodIP())
                 .filter(ip -> pod.getMetadata().getDeletionTimestamp() == null)
                 .map(ip -> (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + Ports.CLIENT);
     }
 
     @PreDestroy
-    void stop() {
+    public void stop() {
         threads.shutdownNow();
     }
 }

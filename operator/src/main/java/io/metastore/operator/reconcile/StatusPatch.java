@@ -3,7 +3,7 @@ package io.metastore.operator.reconcile;
 import io.fabric8.kubernetes.client.CustomResource;
 
 /** A resource that contains only its name and the new status. */
-final class StatusPatch {
+public final class StatusPatch {
     private StatusPatch() {}
 
     /**
@@ -11,7 +11,7 @@ final class StatusPatch {
      *
      * @param of the resource to update
      */
-    static <S, R extends CustomResource<?, S>> R of(R empty, R of, S status) {
+    public static <S, R extends CustomResource<?, S>> R of(R empty, R of, S status) {
         empty.getMetadata().setName(of.getMetadata().getName());
         empty.getMetadata().setNamespace(of.getMetadata().getNamespace());
         empty.setStatus(status);

@@ -1,6 +1,6 @@
 /**
- * The reconciliation loop: observes a cluster, asks the planner for the next step, takes it and
- * updates the status. The only package that calls the Kubernetes API.
+ * What the reconcilers share. Each resource has a package below this one, and only these packages
+ * call the Kubernetes API.
  */
 @NullMarked
 package io.metastore.operator.reconcile;

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * A Kubernetes API server that stores objects by their path. Supports get, list, create, delete and
  * patch. Every patch is a JSON merge, and lists ignore selectors.
  */
-final class FakeApiServer implements AutoCloseable {
+public final class FakeApiServer implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int NOT_FOUND = 404;
     private static final int HANG_MILLIS = 120_000;
@@ -35,14 +35,14 @@ final class FakeApiServer implements AutoCloseable {
     private final HttpServer server;
     private int created;
 
-    FakeApiServer(Clock clock) throws IOException {
+    public FakeApiServer(Clock clock) throws IOException {
         this.clock = clock;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::handle);
         server.start();
     }
 
-    Config config() {
+    public Config config() {
         return new ConfigBuilder()
                 .withMasterUrl("http://127.0.0.1:" + server.getAddress().getPort())
                 .withRequestRetryBackoffLimit(0)

@@ -1,0 +1,176 @@
+package io.metastore.operator.reconcile.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.ContinuousStatus;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.manifest.BackupAgents;
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.reconcile.Conditions;
+import io.metastore.operator.reconcile.JobTroubles;
+import io.metastore.operator.reconcile.backup.BackupState.Continuous;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Asks the agent of a continuous backup what can be restored, so that the operator needs neither
+ * the location's credentials nor its key. Any thread.
+ */
+public final class AgentObserver {
+    /** How long an agent may have nothing to show before that is a problem. */
+    private static final Duration START_MAX = Duration.ofMinutes(1);
+
+    /** Short, because the next step of the cluster waits for it. */
+    private static final int WAIT_MILLIS_MAX = 1_000;
+
+    private static final int RESPONSE_BYTES_MAX = 64 * 1024;
+    private static final Pattern RESTORABLE =
+            Pattern.compile(
+                    "(?m)^metastore_backup_restorable_timestamp_seconds"
+                            + " (\\d{1,12}(?:\\.\\d+)?(?:E\\d)?)$");
+
+    /** What /readyz says about a location that is damaged or cannot be read. */
+    private static final Pattern TROUBLE = Pattern.compile("(damaged:|the location ).{0,500}");
+
+    private record Response(boolean ok, String text) {}
+
+    private final KubernetesClient client;
+    private final Clock clock;
+    private final JobTroubles troubles;
+
+    public AgentObserver(KubernetesClient client, Clock clock) {
+        this.client = client;
+        this.clock = clock;
+        this.troubles = new JobTroubles(client);
+    }
+
+    /** Empty if the cluster has no continuous backup. */
+    public Optional<Continuous> observe(MetaStoreCluster cluster) {
+        return BackupAgents.location(cluster).map(location -> observe(cluster, location));
+    }
+
+    private Continuous observe(MetaStoreCluster cluster, String location) {
+        String agent = "deployment/" + Names.of(cluster).backupAgent();
+        Optional<Pod> pod = pod(cluster, location);
+        Optional<Matcher> metric =
+                pod.flatMap(running -> get(running, "/metrics"))
+                        .map(response -> RESTORABLE.matcher(response.text()))
+                        .filter(Matcher::find);
+        if (metric.isEmpty()) {
+            String cause = pod.flatMap(troubles::of).orElse("see kubectl describe " + agent);
+            return withoutPoint(cluster, location, "NoAgent", "no agent responds: " + cause);
+        }
+        // Rounded down, because a restore rejects a time after the newest point.
+        long second = (long) Double.parseDouble(metric.get().group(1));
+        String advice = "; see kubectl logs " + agent;
+        Response ready =
+                pod.flatMap(running -> get(running, "/readyz")).orElse(new Response(false, ""));
+        Matcher trouble = TROUBLE.matcher(ready.text());
+        String until = second == 0 ? null : Instant.ofEpochSecond(second).toString();
+        var status = new ContinuousStatus(location, until, known(cluster, location).verification());
+        if (trouble.lookingAt()) {
+            return new Continuous(status, "False", "NotRestorable", trouble.group() + advice);
+        }
+        if (second == 0) {
+            return withoutPoint(
+                    cluster, location, "NoBase", "the agent has stored nothing yet" + advice);
+        }
+        return ready.ok()
+                ? new Continuous(status, "True", "Current", "the latest changes can be restored")
+                : new Continuous(
+                        status, "False", "Behind", "the latest changes are not stored" + advice);
+    }
+
+    /** What the status says about this location so far. */
+    private static ContinuousStatus known(MetaStoreCluster cluster, String location) {
+        return Optional.ofNullable(cluster.getStatus())
+                .map(ClusterStatus::backup)
+                .filter(known -> location.equals(known.location()))
+                .orElse(new ContinuousStatus(location, null, null));
+    }
+
+    /** What could be restored from a location still can, whatever has happened to the agent. */
+    private Continuous withoutPoint(
+            MetaStoreCluster cluster, String location, String reason, String message) {
+        Optional<ClusterStatus> before = Optional.ofNullable(cluster.getStatus());
+        boolean overdue =
+                before.flatMap(last -> Conditions.find(last.conditions(), BackupState.CONDITION))
+                        .filter(this::isOverdue)
+                        .isPresent();
+        return new Continuous(
+                known(cluster, location), overdue ? "False" : "Unknown", reason, message);
+    }
+
+    private boolean isOverdue(Condition last) {
+        Instant due = Instant.parse(last.getLastTransitionTime()).plus(START_MAX);
+        return last.getStatus().equals("False")
+                || (last.getStatus().equals("Unknown") && clock.instant().isAfter(due));
+    }
+
+    /** An outdated pod remains until it has stopped. */
+    private Optional<Pod> pod(MetaStoreCluster cluster, String location) {
+        return pods(client, cluster, BackupAgents.selector(cluster))
+                .filter(
+                        pod ->
+                                location.equals(
+                                        pod.getMetadata()
+                                                .getAnnotations()
+                                                .get(BackupAgents.LOCATION_ANNOTATION)))
+                .findFirst();
+    }
+
+    /** The pods of a deployment, without those that were evicted and remain beside the next. */
+    public static Stream<Pod> pods(
+            KubernetesClient client, MetaStoreCluster cluster, Map<String, String> labels) {
+        return client
+                .pods()
+                .inNamespace(cluster.getMetadata().getNamespace())
+                .withLabels(labels)
+                .list()
+                .getItems()
+                .stream()
+                .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
+                .filter(pod -> !"Failed".equals(pod.getStatus().getPhase()))
+                .filter(pod -> !"Succeeded".equals(pod.getStatus().getPhase()));
+    }
+
+    private static Optional<Response> get(Pod pod, String path) {
+        String address = pod.getStatus().getPodIP();
+        if (address == null) {
+            return Optional.empty();
+        }
+        try {
+            var url = new URI("http", null, address, BackupAgents.port(pod), path, null, null);
+            var request = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
+            request.setInstanceFollowRedirects(false);
+            request.setConnectTimeout(WAIT_MILLIS_MAX);
+            request.setReadTimeout(WAIT_MILLIS_MAX);
+            try {
+                boolean ok = request.getResponseCode() == HttpURLConnection.HTTP_OK;
+                try (var body = ok ? request.getInputStream() : request.getErrorStream()) {
+                    byte[] text = body == null ? new byte[0] : body.readNBytes(RESPONSE_BYTES_MAX);
+                    return Optional.of(new Response(ok, new String(text, UTF_8)));
+                }
+            } finally {
+                request.disconnect();
+            }
+        } catch (IOException | URISyntaxException silent) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,41 @@
+package io.metastore.operator.reconcile.backup;
+
+import io.metastore.operator.api.ContinuousStatus;
+import io.metastore.operator.api.LastBackup;
+import io.metastore.operator.api.VerifyStatus;
+import io.metastore.operator.reconcile.Finding;
+import io.metastore.operator.reconcile.backup.BackupVerifier.Verdict;
+import java.util.Optional;
+
+/**
+ * What the status says about backups.
+ *
+ * @param continuous empty if the cluster has no continuous backup
+ * @param verified empty if that is not verified
+ */
+public record BackupState(
+        Optional<LastBackup> last, Optional<Continuous> continuous, Optional<Verdict> verified) {
+    public static final String CONDITION = "BackupCurrent";
+
+    public Optional<ContinuousStatus> status() {
+        VerifyStatus verification = verified.map(Verdict::status).orElse(null);
+        return continuous
+                .map(Continuous::status)
+                .map(
+                        seen ->
+                                new ContinuousStatus(
+                                        seen.location(), seen.restorableUntil(), verification));
+    }
+
+    /**
+     * A continuous backup and its condition.
+     *
+     * @param current the status of the condition: True, False or Unknown
+     */
+    public record Continuous(
+            ContinuousStatus status, String current, String reason, String message) {
+        public Finding finding() {
+            return new Finding(CONDITION, current, reason, message, current.equals("False"));
+        }
+    }
+}

@@ -1,0 +1,252 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.metastore.operator.api.Issuer;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.TlsSpec;
+import io.metastore.operator.certificate.Authority;
+import io.metastore.operator.certificate.Issued;
+import io.metastore.operator.manifest.Certificate;
+import io.metastore.operator.manifest.CertificateProfile;
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.Pools;
+import io.metastore.operator.manifest.TenantAddress;
+import io.metastore.operator.manifest.TlsSecrets;
+import io.metastore.operator.reconcile.tenant.TenantObstacle;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates and renews the certificates of clusters with TLS, or asks cert-manager to do so. Members
+ * read their new certificate from the secret, without a restart.
+ */
+@ApplicationScoped
+public class CertificateKeeper {
+    /** Time between two looks at the same specification. */
+    private static final Duration PAUSE = Duration.ofMinutes(10);
+
+    private final KubernetesClient client;
+    private final Clock clock;
+    private final Looks looks;
+
+    public CertificateKeeper(KubernetesClient client, Clock clock) {
+        this.client = client;
+        this.clock = clock;
+        this.looks = new Looks(PAUSE, clock);
+    }
+
+    /** Does nothing for clusters without TLS. */
+    public void keep(MetaStoreCluster cluster) {
+        TlsSpec tls = cluster.getSpec().tls();
+        if (tls == null || !looks.areDue(cluster)) {
+            return;
+        }
+        Issuer issuer = tls.issuer();
+        if (issuer == null) {
+            issue(cluster);
+        } else {
+            request(cluster, issuer);
+        }
+        looks.succeeded(cluster);
+    }
+
+    /** Whether the cluster rejects the clients of other clusters; empty without TLS. */
+    Optional<Separation> separation(MetaStoreCluster cluster) {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        return Separation.of(cluster, () -> secretsWithoutUserHost(cluster), now);
+    }
+
+    private List<String> secretsWithoutUserHost(MetaStoreCluster cluster) {
+        Names names = Names.of(cluster);
+        return CertificateProfile.of(cluster).stream()
+                .filter(profile -> profile.hosts().isEmpty())
+                .map(
+                        p ->
+                                client.secrets()
+                                        .inNamespace(names.namespace())
+                                        .withName(p.secret())
+                                        .get())
+                .filter(secret -> secret != null && lacks(secret, names.userHost()))
+                .map(secret -> secret.getMetadata().getName())
+                .toList();
+    }
+
+    private static boolean lacks(Secret secret, String host) {
+        try {
+            return !issued(secret).hosts().contains(host);
+        } catch (IllegalArgumentException notIssuedYet) {
+            return true;
+        }
+    }
+
+    /** Also withdraws the requests for removed users, which cert-manager would renew forever. */
+    private void request(MetaStoreCluster cluster, Issuer issuer) {
+        List<CertificateProfile> profiles = CertificateProfile.of(cluster);
+        profiles.forEach(profile -> apply(Certificate.of(cluster, issuer, profile)));
+        List<String> wanted = profiles.stream().map(CertificateProfile::secret).toList();
+        Names names = Names.of(cluster);
+        var requests = client.resources(Certificate.class).inNamespace(names.namespace());
+        for (Certificate request : requests.withLabels(names.labels()).list().getItems()) {
+            String name = request.getMetadata().getName();
+            if (request.hasOwnerReferenceFor(cluster) && !wanted.contains(name)) {
+                requests.withName(name).delete();
+            }
+        }
+    }
+
+    private void issue(MetaStoreCluster cluster) {
+        String pool = cluster.getSpec().pool();
+        Authority authority = pool == null ? authority(cluster) : authorityOfPool(cluster, pool);
+        for (CertificateProfile profile : CertificateProfile.of(cluster)) {
+            Secret present = secret(cluster, profile.secret());
+            if (present == null || authority.isOutdated(issued(present), profile.hosts())) {
+                Issued issued = authority.issue(profile.commonName(), profile.hosts());
+                apply(manifest(cluster, profile.secret(), authority, issued));
+            }
+        }
+    }
+
+    /** The first cluster creates it. It outlives them all, as their volumes may. */
+    private synchronized Authority authorityOfPool(MetaStoreCluster cluster, String pool) {
+        ObjectMeta wanted = Pools.authority(cluster.getMetadata().getNamespace(), pool);
+        Secret present =
+                client.secrets()
+                        .inNamespace(wanted.getNamespace())
+                        .withName(wanted.getName())
+                        .get();
+        if (present == null) {
+            Authority created = Authority.create(pool + " pool CA", clock);
+            Secret secret = manifest(cluster, wanted.getName(), created, created.own());
+            secret.setMetadata(wanted);
+            client.resource(secret).create();
+            return created;
+        }
+        if (!Pools.AUTHORITY.equals(present.getMetadata().getLabels().get(Names.COMPONENT_LABEL))) {
+            throw new IllegalStateException(
+                    "secret %s does not belong to the pool; delete or rename it"
+                            .formatted(wanted.getName()));
+        }
+        return new Authority(issued(present), clock);
+    }
+
+    /**
+     * The authority of a tenant's clients.
+     *
+     * @param given the secret that has it; null for one of the operator
+     */
+    public Authority authorityOfTenant(MetaStoreCluster standIn, @Nullable String given) {
+        if (given == null) {
+            return authority(standIn);
+        }
+        Secret secret =
+                client.secrets()
+                        .inNamespace(standIn.getMetadata().getNamespace())
+                        .withName(given)
+                        .get();
+        if (secret == null) {
+            throw new TenantObstacle("BadAuthority", "spec.authority: there is no secret " + given);
+        }
+        return Authority.given(issued(secret), clock)
+                .orElseThrow(
+                        () ->
+                                new TenantObstacle(
+                                        "BadAuthority",
+                                        "spec.authority: the secret %s needs the certificate of a CA in tls.crt, and its RSA or ECDSA key in tls.key"
+                                                .formatted(given)));
+    }
+
+    /** Of the cluster, the secret gets only what is public: its authority and its address. */
+    public void keepRootOfTenant(
+            MetaStoreCluster standIn, Authority authority, Names cluster, TenantAddress address) {
+        String name = Names.of(standIn).rootSecret();
+        Secret present = secret(standIn, name);
+        Issued issued =
+                present == null || authority.isOutdated(issued(present), List.of())
+                        ? authority.issue("root", List.of())
+                        : issued(present);
+        String trusted =
+                authority.own().certificate()
+                        + TlsSecrets.text(root(cluster), TlsSecrets.AUTHORITY);
+        Secret wanted = TlsSecrets.of(standIn, name, trusted, issued.certificate(), issued.key());
+        wanted.getData().put(TlsSecrets.ENDPOINTS, TlsSecrets.encoded(address.url()));
+        if (present == null
+                || !present.getData().entrySet().containsAll(wanted.getData().entrySet())) {
+            apply(wanted);
+        }
+    }
+
+    /**
+     * @throws IllegalStateException if there is no such secret
+     */
+    public Secret root(Names names) {
+        Secret secret =
+                client.secrets().inNamespace(names.namespace()).withName(names.rootSecret()).get();
+        if (secret == null) {
+            throw new IllegalStateException("secret %s is missing".formatted(names.rootSecret()));
+        }
+        return secret;
+    }
+
+    private Authority authority(MetaStoreCluster cluster) {
+        Names names = Names.of(cluster);
+        Secret present = secret(cluster, names.authoritySecret());
+        if (present != null) {
+            Authority found = new Authority(issued(present), clock);
+            Optional<Authority> amended = found.withKeyIdentifier();
+            amended.ifPresent(a -> apply(manifest(cluster, names.authoritySecret(), a, a.own())));
+            return amended.orElse(found);
+        }
+        Authority created = Authority.create(names.cluster() + " CA", clock);
+        // Fails if there is one by now. Replacing an authority would lock everybody out.
+        client.resource(manifest(cluster, names.authoritySecret(), created, created.own()))
+                .create();
+        return created;
+    }
+
+    private static Secret manifest(
+            MetaStoreCluster cluster, String name, Authority authority, Issued issued) {
+        return TlsSecrets.of(
+                cluster, name, authority.own().certificate(), issued.certificate(), issued.key());
+    }
+
+    private static Issued issued(Secret secret) {
+        return new Issued(
+                TlsSecrets.text(secret, TlsSecrets.CERTIFICATE),
+                TlsSecrets.text(secret, TlsSecrets.KEY));
+    }
+
+    /**
+     * A secret of the cluster.
+     *
+     * @throws IllegalStateException if somebody else has a secret with this name
+     */
+    private @Nullable Secret secret(MetaStoreCluster cluster, String name) {
+        Secret secret =
+                client.secrets()
+                        .inNamespace(cluster.getMetadata().getNamespace())
+                        .withName(name)
+                        .get();
+        String uid = cluster.getMetadata().getUid();
+        if (secret != null
+                && secret.getMetadata().getOwnerReferences().stream()
+                        .noneMatch(owner -> owner.getUid().equals(uid))) {
+            throw new IllegalStateException(
+                    "secret %s does not belong to this resource; delete or rename it"
+                            .formatted(name));
+        }
+        return secret;
+    }
+
+    private <T extends HasMetadata> void apply(T manifest) {
+        client.resource(manifest).fieldManager(Names.MANAGER).forceConflicts().serverSideApply();
+    }
+}

@@ -1,0 +1,282 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.metastore.operator.api.ClusterSpec;
+import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.manifest.Images;
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.member.MemberAddress;
+import io.metastore.operator.member.MemberEntry;
+import io.metastore.operator.member.MemberReport;
+import io.metastore.operator.member.MemberResponse;
+import io.metastore.operator.plan.DesiredState;
+import io.metastore.operator.plan.Fleet;
+import io.metastore.operator.plan.ImageVerdict;
+import io.metastore.operator.plan.Member;
+import io.metastore.operator.plan.ObservedState;
+import io.metastore.operator.plan.Restore;
+import io.metastore.operator.plan.Restore.Stage;
+import io.metastore.operator.plan.Upgrade;
+import io.metastore.operator.reconcile.JobState;
+import io.metastore.operator.reconcile.JobTroubles;
+import io.metastore.operator.reconcile.MemberConnections;
+import io.metastore.operator.reconcile.PodReports;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+
+/**
+ * Observes the current state of a cluster. Reads from the API server instead of a cache, because a
+ * step based on stale data could cost the quorum.
+ */
+@ApplicationScoped
+public class ClusterObserver {
+    private final KubernetesClient client;
+    private final MemberConnections connections;
+    private final PodReports podReports;
+    private final ImageGate imageGate;
+    private final Clock clock;
+    private final JobTroubles troubles;
+
+    ClusterObserver(
+            KubernetesClient client,
+            MemberConnections connections,
+            PodReports podReports,
+            Images images,
+            Clock clock) {
+        this.client = client;
+        this.connections = connections;
+        this.podReports = podReports;
+        this.imageGate = new ImageGate(client, images);
+        this.clock = clock;
+        this.troubles = new JobTroubles(client);
+    }
+
+    Observation observe(MetaStoreCluster cluster) {
+        Names names = Names.of(cluster);
+        Map<Integer, Pod> pods = pods(names);
+        Map<Integer, String> targets = new TreeMap<>();
+        pods.forEach(
+                (ordinal, pod) -> PodReports.target(pod).ifPresent(t -> targets.put(ordinal, t)));
+        Map<Integer, MemberAddress> addresses = connections.to(cluster, targets);
+        Map<Integer, MemberResponse> responses = podReports.ask(addresses);
+        Map<Integer, MemberReport> reports = new TreeMap<>();
+        responses.forEach(
+                (ordinal, response) -> response.report().ifPresent(r -> reports.put(ordinal, r)));
+        var seen =
+                new Seen(
+                        pods,
+                        responses,
+                        reports,
+                        podReports.members(addresses, reports),
+                        statefulSet(names));
+        Optional<ClusterStatus> before = Optional.ofNullable(cluster.getStatus());
+        int level = Levels.level(before, reports.values()).orElse(0);
+        ImageChoice image =
+                imageGate.choose(
+                        cluster,
+                        level,
+                        seen.set().map(set -> set.getSpec().getTemplate()),
+                        seen.capableOf(level));
+        Instant now = clock.instant();
+        boolean complete = seen.isComplete(names, image.template());
+        Optional<Levels> levels = Levels.of(before, reports.values(), image.image(), complete, now);
+        OptionalInt due =
+                levels.filter(known -> complete)
+                        .map(known -> known.due(cluster.getSpec().finishOrDefault(), now))
+                        .orElse(OptionalInt.empty());
+        ObservedState state =
+                state(cluster, seen, image.template(), new Upgrade(image.verdict(), due));
+        return new Observation(names, state, addresses, reports, seen.entries(), image, levels);
+    }
+
+    /** The pods and what their members have said, by ordinal. */
+    private record Seen(
+            Map<Integer, Pod> pods,
+            Map<Integer, MemberResponse> responses,
+            Map<Integer, MemberReport> reports,
+            Optional<List<MemberEntry>> entries,
+            Optional<StatefulSet> set) {
+        List<Pod> capableOf(int level) {
+            return reports.entrySet().stream()
+                    .filter(
+                            report ->
+                                    report.getValue()
+                                            .levels()
+                                            .filter(levels -> levels.highest() >= level)
+                                            .isPresent())
+                    .map(report -> pods.get(report.getKey()))
+                    .toList();
+        }
+
+        /** Members outside the pods are left to the cluster, which asks them before it finishes. */
+        boolean isComplete(Names names, String template) {
+            return entries.isPresent()
+                    && entries.get().stream()
+                            .map(entry -> Observations.member(entry, names))
+                            .filter(member -> member.ordinal() != Member.FOREIGN)
+                            .allMatch(member -> isUpToDate(member, template));
+        }
+
+        private boolean isUpToDate(Member member, String template) {
+            MemberReport report = reports.get(member.ordinal());
+            return report != null
+                    && report.memberId() == member.id()
+                    && report.leaderId() != 0
+                    && report.levels().isPresent()
+                    && Observations.template(
+                                    Objects.requireNonNull(pods.get(member.ordinal()))
+                                            .getMetadata())
+                            .equals(template);
+        }
+    }
+
+    private ObservedState state(
+            MetaStoreCluster cluster, Seen seen, String template, Upgrade upgrade) {
+        boolean repairs =
+                seen.reports().values().stream().anyMatch(report -> report.duties().canRepair())
+                        && upgrade.image().stage() == ImageVerdict.Stage.Accepted;
+        Names names = Names.of(cluster);
+        Map<Integer, Pod> pods = seen.pods();
+        Optional<ConfigMap> joinList =
+                Optional.ofNullable(
+                        client.configMaps()
+                                .inNamespace(names.namespace())
+                                .withName(names.joinList())
+                                .get());
+        long bytes =
+                Quantity.getAmountInBytes(
+                                new Quantity(cluster.getSpec().storageOrDefault().sizeOrDefault()))
+                        .longValue();
+        return new ObservedState(
+                desired(cluster, template),
+                restore(cluster, names),
+                upgrade,
+                seen.set().map(set -> fleet(set, repairs)),
+                joinList.map(Observations::joinList),
+                pods.entrySet().stream()
+                        .map(
+                                pod ->
+                                        Observations.pod(
+                                                        pod.getKey(),
+                                                        pod.getValue(),
+                                                        joinList,
+                                                        Optional.ofNullable(
+                                                                seen.responses().get(pod.getKey())))
+                                                .withTemplate(
+                                                        Repairs.template(
+                                                                pod.getValue().getMetadata(),
+                                                                repairs)))
+                        .toList(),
+                volumes(names).entrySet().stream()
+                        .map(
+                                claim ->
+                                        Observations.volume(
+                                                claim.getKey(),
+                                                claim.getValue(),
+                                                bytes,
+                                                Optional.ofNullable(pods.get(claim.getKey()))))
+                        .toList(),
+                seen.entries()
+                        .map(all -> all.stream().map(e -> Observations.member(e, names)).toList()),
+                names::peerUrl);
+    }
+
+    private static DesiredState desired(MetaStoreCluster cluster, String template) {
+        ClusterSpec spec = cluster.getSpec();
+        return new DesiredState(
+                spec.replicasOrDefault(),
+                template,
+                spec.isPaused(),
+                spec.rollsOneByOne(),
+                spec.storageOrDefault().deletesWhenScaled(),
+                !spec.leaderZonesOrEmpty().isEmpty());
+    }
+
+    private Restore restore(MetaStoreCluster cluster, Names names) {
+        if (cluster.getSpec().restore() == null) {
+            return new Restore(Stage.NotWanted);
+        }
+        return Optional.ofNullable(
+                        client.batch()
+                                .v1()
+                                .jobs()
+                                .inNamespace(names.namespace())
+                                .withName(names.restoreJob())
+                                .get())
+                .map(this::restore)
+                .orElse(new Restore(Stage.Due));
+    }
+
+    private Restore restore(Job job) {
+        return switch (JobState.of(job)) {
+            case RUNNING ->
+                    troubles.obstacle(job)
+                            .map(cause -> new Restore(Stage.Stuck, cause))
+                            .orElse(new Restore(Stage.Running));
+            case COMPLETE -> new Restore(Stage.Done);
+            case FAILED -> new Restore(Stage.Failed, troubles.lastWords(job));
+        };
+    }
+
+    private Optional<StatefulSet> statefulSet(Names names) {
+        return Optional.ofNullable(
+                        client.apps()
+                                .statefulSets()
+                                .inNamespace(names.namespace())
+                                .withName(names.cluster())
+                                .get())
+                .filter(set -> set.getMetadata().getDeletionTimestamp() == null);
+    }
+
+    private static Fleet fleet(StatefulSet set, boolean repairs) {
+
+        return new Fleet(
+                set.getSpec().getReplicas(),
+                Repairs.template(set.getSpec().getTemplate().getMetadata(), repairs));
+    }
+
+    private Map<Integer, Pod> pods(Names names) {
+        return byOrdinal(
+                client.pods()
+                        .inNamespace(names.namespace())
+                        .withLabels(names.selector())
+                        .list()
+                        .getItems(),
+                names.cluster());
+    }
+
+    private Map<Integer, PersistentVolumeClaim> volumes(Names names) {
+        return byOrdinal(
+                client.persistentVolumeClaims()
+                        .inNamespace(names.namespace())
+                        .withLabels(names.selector())
+                        .list()
+                        .getItems(),
+                names.claims());
+    }
+
+    private static <T extends HasMetadata> Map<Integer, T> byOrdinal(
+            List<T> resources, String prefix) {
+        Map<Integer, T> byOrdinal = new TreeMap<>();
+        for (T resource : resources) {
+            Observations.ordinal(resource.getMetadata().getName(), prefix)
+                    .ifPresent(ordinal -> byOrdinal.put(ordinal, resource));
+        }
+        return byOrdinal;
+    }
+}

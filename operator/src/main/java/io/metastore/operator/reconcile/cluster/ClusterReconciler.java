@@ -1,0 +1,232 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
+import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
+import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
+import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.api.reconciler.Workflow;
+import io.javaoperatorsdk.operator.api.reconciler.dependent.Dependent;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.javaoperatorsdk.operator.processing.event.source.EventSource;
+import io.javaoperatorsdk.operator.processing.event.source.informer.InformerEventSource;
+import io.javaoperatorsdk.operator.processing.retry.GradualRetry;
+import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.MetaStoreBackup;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.Mode;
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.member.MemberCallException;
+import io.metastore.operator.plan.Decision;
+import io.metastore.operator.plan.Planner;
+import io.metastore.operator.reconcile.Retries;
+import io.metastore.operator.reconcile.StatusPatch;
+import io.metastore.operator.reconcile.backup.BackupScheduler;
+import io.metastore.operator.reconcile.cluster.dependent.BackupAgent;
+import io.metastore.operator.reconcile.cluster.dependent.BackupAgentService;
+import io.metastore.operator.reconcile.cluster.dependent.BackupAgentWanted;
+import io.metastore.operator.reconcile.cluster.dependent.ClientService;
+import io.metastore.operator.reconcile.cluster.dependent.DisruptionBudget;
+import io.metastore.operator.reconcile.cluster.dependent.Follower;
+import io.metastore.operator.reconcile.cluster.dependent.FollowerService;
+import io.metastore.operator.reconcile.cluster.dependent.FollowerWanted;
+import io.metastore.operator.reconcile.cluster.dependent.MetricsMonitor;
+import io.metastore.operator.reconcile.cluster.dependent.MetricsService;
+import io.metastore.operator.reconcile.cluster.dependent.MonitoringInstalled;
+import io.metastore.operator.reconcile.cluster.dependent.PeerPolicy;
+import io.metastore.operator.reconcile.cluster.dependent.PeerPolicyWanted;
+import io.metastore.operator.reconcile.cluster.dependent.PeerService;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reconciles a cluster: observes it, plans and takes at most one step, and updates the status. */
+@Workflow(
+        explicitInvocation = true,
+        dependents = {
+            @Dependent(type = PeerService.class),
+            @Dependent(type = ClientService.class),
+            @Dependent(type = MetricsService.class),
+            @Dependent(type = DisruptionBudget.class),
+            @Dependent(type = PeerPolicy.class, reconcilePrecondition = PeerPolicyWanted.class),
+            @Dependent(type = BackupAgent.class, reconcilePrecondition = BackupAgentWanted.class),
+            @Dependent(
+                    type = BackupAgentService.class,
+                    reconcilePrecondition = BackupAgentWanted.class),
+            @Dependent(type = Follower.class, reconcilePrecondition = FollowerWanted.class),
+            @Dependent(type = FollowerService.class, reconcilePrecondition = FollowerWanted.class),
+            @Dependent(type = MetricsMonitor.class, activationCondition = MonitoringInstalled.class)
+        })
+@ControllerConfiguration(name = ClusterReconciler.NAME)
+@GradualRetry(
+        maxAttempts = Retries.UNBOUNDED,
+        initialInterval = Retries.FIRST_MILLIS,
+        maxInterval = Retries.MAX_MILLIS)
+public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
+    static final String NAME = "metastorecluster";
+
+    /** After a step, the cluster is observed again almost immediately. */
+    private static final Duration AFTER_STEP = Duration.ofMillis(200);
+
+    private static final Duration WHILE_WAITING = Duration.ofSeconds(1);
+    private static final Duration WHILE_SETTLED = Duration.ofSeconds(10);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(3);
+
+    private final ClusterSecurity security;
+    private final ClusterObserver observer;
+    private final StepTaker stepTaker;
+    private final BackupScheduler backupScheduler;
+    private final SiteKeeper sites;
+    private final PodSettings settings;
+    private final Reporter reporter;
+
+    ClusterReconciler(
+            ClusterSecurity security,
+            ClusterObserver observer,
+            StepTaker stepTaker,
+            BackupScheduler backupScheduler,
+            SiteKeeper sites,
+            PodSettings settings,
+            Reporter reporter) {
+        this.settings = settings;
+        this.sites = sites;
+        this.security = security;
+        this.observer = observer;
+        this.stepTaker = stepTaker;
+        this.backupScheduler = backupScheduler;
+        this.reporter = reporter;
+    }
+
+    @Override
+    public List<EventSource<?, MetaStoreCluster>> prepareEventSources(
+            EventSourceContext<MetaStoreCluster> context) {
+        return List.of(
+                watching(StatefulSet.class, context),
+                watching(Pod.class, context),
+                watching(PersistentVolumeClaim.class, context),
+                watching(ConfigMap.class, context),
+                watching(Job.class, context),
+                backups(context));
+    }
+
+    private static EventSource<MetaStoreBackup, MetaStoreCluster> backups(
+            EventSourceContext<MetaStoreCluster> context) {
+        return new InformerEventSource<>(
+                InformerEventSourceConfiguration.from(MetaStoreBackup.class, MetaStoreCluster.class)
+                        .withNamespacesInheritedFromController()
+                        .withSecondaryToPrimaryMapper(
+                                backup ->
+                                        Set.of(
+                                                new ResourceID(
+                                                        backup.getSpec().clusterName(),
+                                                        backup.getMetadata().getNamespace())))
+                        .build(),
+                context);
+    }
+
+    private static <T extends HasMetadata> EventSource<T, MetaStoreCluster> watching(
+            Class<T> type, EventSourceContext<MetaStoreCluster> context) {
+        return new InformerEventSource<>(
+                InformerEventSourceConfiguration.from(type, MetaStoreCluster.class)
+                        .withLabelSelector(Names.NAME_LABEL + "=metastore," + Names.INSTANCE_LABEL)
+                        .withNamespacesInheritedFromController()
+                        .withSecondaryToPrimaryMapper(
+                                resource ->
+                                        Set.of(
+                                                new ResourceID(
+                                                        resource.getMetadata()
+                                                                .getLabels()
+                                                                .get(Names.INSTANCE_LABEL),
+                                                        resource.getMetadata().getNamespace())))
+                        .build(),
+                context);
+    }
+
+    @Override
+    public UpdateControl<MetaStoreCluster> reconcile(
+            MetaStoreCluster cluster, Context<MetaStoreCluster> context) {
+        if (cluster.getMetadata().getDeletionTimestamp() != null) {
+            return UpdateControl.noUpdate();
+        }
+        Optional<String> volumes = security.keepVolumes(cluster);
+        if (!cluster.getSpec().isPaused()) {
+            context.managedWorkflowAndDependentResourceContext().reconcileManagedWorkflow();
+        }
+        Optional<String> certificates = security.keepCertificates(cluster);
+        Observation observation = observer.observe(cluster);
+        if (settings.update(cluster, observation)) {
+            observation = observer.observe(cluster);
+        }
+        SiteState site = sites.keep(cluster, observation);
+        Outcome outcome =
+                act(Planner.next(observation.state()), cluster, observation)
+                        .and(stepTaker.checkImage(cluster, observation))
+                        .and(volumes)
+                        .and(certificates)
+                        // The users of a standby are those of its primary.
+                        .and(
+                                site.standby().isPresent()
+                                        ? Optional.empty()
+                                        : security.keepUsers(cluster, observation));
+        List<MetaStoreBackup> backups = backupScheduler.of(cluster);
+        if (observation.entries().isPresent() && !cluster.getSpec().isPaused() && site.hasData()) {
+            backupScheduler.keep(cluster, backups);
+        }
+        ClusterStatus status =
+                reporter.report(
+                        cluster,
+                        observation,
+                        outcome,
+                        new Surroundings(
+                                backupScheduler.state(cluster, backups, site.isPrimary()),
+                                security.separation(cluster),
+                                site));
+        // The follower and the backup agent depend on the mode in the status.
+        boolean urgent = site.isSwitching() || mode(status) != mode(cluster.getStatus());
+        return answer(cluster, status).rescheduleAfter(pause(outcome, urgent));
+    }
+
+    private Outcome act(Decision decision, MetaStoreCluster cluster, Observation observation) {
+        if (!(decision instanceof Decision.Act act)) {
+            return new Outcome(decision, Optional.empty());
+        }
+        try {
+            stepTaker.take(act.step(), cluster, observation);
+            return new Outcome(decision, Optional.empty());
+        } catch (MemberCallException | KubernetesClientException e) {
+            return new Outcome(decision, Optional.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static UpdateControl<MetaStoreCluster> answer(
+            MetaStoreCluster cluster, ClusterStatus status) {
+        if (status.equals(cluster.getStatus())) {
+            return UpdateControl.noUpdate();
+        }
+        return UpdateControl.patchStatus(StatusPatch.of(new MetaStoreCluster(), cluster, status));
+    }
+
+    private static @Nullable Mode mode(@Nullable ClusterStatus status) {
+        return status == null || status.standby() == null ? null : status.standby().mode();
+    }
+
+    private static Duration pause(Outcome outcome, boolean urgent) {
+        if (outcome.failure().isPresent()) {
+            return AFTER_FAILURE;
+        }
+        if (outcome.decision() instanceof Decision.Act) {
+            return AFTER_STEP;
+        }
+        return outcome.progresses() || urgent ? WHILE_WAITING : WHILE_SETTLED;
+    }
+}

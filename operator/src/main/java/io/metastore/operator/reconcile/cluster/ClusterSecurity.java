@@ -1,0 +1,60 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.member.MemberCallException;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
+
+/**
+ * Keeps what protects the data as specified: certificates, users, roles and the owners of the
+ * volumes. Returns failures, which are retried.
+ */
+@ApplicationScoped
+public class ClusterSecurity {
+    private final CertificateKeeper certificates;
+    private final AccessKeeper access;
+    private final VolumeKeeper volumes;
+
+    ClusterSecurity(CertificateKeeper certificates, AccessKeeper access, VolumeKeeper volumes) {
+        this.certificates = certificates;
+        this.access = access;
+        this.volumes = volumes;
+    }
+
+    /** Also for a paused cluster, which can be deleted like any other. */
+    Optional<String> keepVolumes(MetaStoreCluster cluster) {
+        return attempt(() -> volumes.keep(cluster));
+    }
+
+    Optional<Separation> separation(MetaStoreCluster cluster) {
+        return certificates.separation(cluster);
+    }
+
+    /** Before the members are created, because they need their certificate to start. */
+    Optional<String> keepCertificates(MetaStoreCluster cluster) {
+        return attempt(cluster, () -> certificates.keep(cluster));
+    }
+
+    /** Does nothing without a quorum. */
+    Optional<String> keepUsers(MetaStoreCluster cluster, Observation observation) {
+        return observation.entries().isEmpty()
+                ? Optional.empty()
+                : observation
+                        .anyAddress()
+                        .flatMap(member -> attempt(cluster, () -> access.keep(cluster, member)));
+    }
+
+    private static Optional<String> attempt(MetaStoreCluster cluster, Runnable work) {
+        return cluster.getSpec().isPaused() ? Optional.empty() : attempt(work);
+    }
+
+    private static Optional<String> attempt(Runnable work) {
+        try {
+            work.run();
+            return Optional.empty();
+        } catch (MemberCallException | KubernetesClientException | IllegalStateException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.Mode;
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.member.ModeReport;
+import io.metastore.operator.reconcile.Finding;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Says whether a standby follows its primary, and what to do if it does not. */
+final class Following {
+    static final String CONDITION = "Following";
+
+    /** From this lag on, the follower is not ready, and a switch is refused. */
+    private static final long LAG_MILLIS_MAX = 10_000;
+
+    private Following() {}
+
+    /**
+     * @param trouble why the pod of the follower does not run, or what it said when it last ended
+     */
+    static Finding of(
+            MetaStoreCluster cluster, ModeReport report, Supplier<Optional<String>> trouble) {
+        if (report.mode() == Mode.Primary) {
+            return ofPrimary(report);
+        }
+        if (cluster.getSpec().standby() == null) {
+            return Finding.fails(
+                    CONDITION,
+                    "NoFollower",
+                    ("the cluster is a standby and rejects writes, but the operator runs no follower. Set spec.standby.from"
+                                    + " to follow the primary%s, and then spec.standby.promote if it is to take writes")
+                            // After a switch, this is an address in the primary's own network.
+                            .formatted(
+                                    report.stage() == ModeReport.Stage.Yielded
+                                            ? ""
+                                            : " (" + report.primary() + ")"));
+        }
+        if (!report.obstacle().isEmpty()) {
+            return Finding.fails(CONDITION, "FollowerGaveUp", report.obstacle());
+        }
+        boolean copied =
+                report.mode() == Mode.Standby && report.stage() != ModeReport.Stage.Yielded;
+        if (copied && report.lagMillis() < LAG_MILLIS_MAX) {
+            return Finding.holds(
+                    CONDITION, "Current", "the standby is less than 10 seconds behind");
+        }
+        if (report.stage() == ModeReport.Stage.Following) {
+            return copied
+                    ? Finding.lacks(CONDITION, "CatchingUp", "the standby is catching up")
+                    : Finding.unknown(CONDITION, "Loading", "the standby receives its first copy");
+        }
+        Optional<String> cause = trouble.get();
+        String advice =
+                cause.map(text -> text + "; ").orElse("")
+                        + "see kubectl logs deployment/"
+                        + Names.of(cluster).follower();
+        if (copied) {
+            return Finding.fails(
+                    CONDITION, "StandbyBehind", "nothing arrives from the primary: " + advice);
+        }
+        return cause.isPresent()
+                ? Finding.fails(CONDITION, "FollowerFails", "the follower does not run: " + advice)
+                : Finding.unknown(
+                        CONDITION,
+                        "Starting",
+                        "waiting for the first data of the primary; " + advice);
+    }
+
+    private static Finding ofPrimary(ModeReport report) {
+        return switch (report.stage()) {
+            case Unsupported ->
+                    Finding.fails(
+                            CONDITION,
+                            "LevelTooLow",
+                            "this cluster cannot be a standby at its level; specify a newer image and finish the upgrade");
+            case Promoted ->
+                    Finding.lacks(
+                            CONDITION,
+                            "Promoted",
+                            "the cluster is the primary. Remove spec.standby; until then, spec.auth is not applied");
+            default ->
+                    Finding.fails(
+                            CONDITION,
+                            "NotEmpty",
+                            "the cluster is a primary with data, and keeps it. It follows only after a switch has made it a"
+                                    + " standby. For a new copy, create a cluster without data. spec.auth is not applied meanwhile");
+        };
+    }
+}

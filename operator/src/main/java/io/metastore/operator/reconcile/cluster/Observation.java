@@ -1,0 +1,50 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.member.MemberAddress;
+import io.metastore.operator.member.MemberEntry;
+import io.metastore.operator.member.MemberReport;
+import io.metastore.operator.plan.ObservedState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The result of observing a cluster: the input of the planner, and details for the status and the
+ * steps.
+ *
+ * @param addresses client addresses of the running pods, by ordinal
+ * @param reports status reports of the members, by ordinal
+ * @param entries the member list; empty if there is no quorum
+ * @param levels empty if no member has ever told the level
+ */
+record Observation(
+        Names names,
+        ObservedState state,
+        Map<Integer, MemberAddress> addresses,
+        Map<Integer, MemberReport> reports,
+        Optional<List<MemberEntry>> entries,
+        ImageChoice image,
+        Optional<Levels> levels) {
+
+    /** The address of a member that responds, for requests that every member can execute. */
+    Optional<MemberAddress> anyAddress() {
+        return reports.keySet().stream().findFirst().map(addresses::get);
+    }
+
+    /** The report of the member that says that it leads. */
+    Optional<MemberReport> leader() {
+        return reports.values().stream()
+                .filter(report -> report.memberId() == report.leaderId())
+                .findFirst();
+    }
+
+    /** The address for membership changes. The leader can execute all of them. */
+    MemberAddress leaderAddress() {
+        return reports.entrySet().stream()
+                .filter(report -> report.getValue().memberId() == report.getValue().leaderId())
+                .map(report -> addresses.get(report.getKey()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("the leader is unknown"));
+    }
+}

@@ -1,0 +1,61 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.metastore.operator.plan.Decision;
+import java.util.Optional;
+
+/**
+ * The result of one reconciliation.
+ *
+ * @param failure why the step failed; empty if it succeeded or there was no step
+ */
+public record Outcome(Decision decision, Optional<String> failure) {
+    /** The same, with the failure of something else unless there was one already. */
+    Outcome and(Optional<String> other) {
+        return failure.isPresent() || other.isEmpty() ? this : new Outcome(decision, other);
+    }
+
+    /** The reason for conditions and events. */
+    public String reason() {
+        if (decision instanceof Decision.Act act) {
+            return act.step().getClass().getSimpleName();
+        } else if (decision instanceof Decision.Wait wait) {
+            return wait.reason().name();
+        } else if (decision instanceof Decision.Blocked blocked) {
+            return blocked.reason().name();
+        }
+        return "Settled";
+    }
+
+    /** The message for conditions and events. */
+    public String text() {
+        return failure.map(
+                        f ->
+                                decision.text()
+                                        + "; the last attempt failed and will be retried: "
+                                        + f)
+                .orElse(decision.text());
+    }
+
+    public boolean isSettled() {
+        return decision instanceof Decision.Settled;
+    }
+
+    /** Whether the operator can continue without the user. */
+    public boolean progresses() {
+        return decision instanceof Decision.Act || decision instanceof Decision.Wait;
+    }
+
+    /** Whether the cluster tolerates fewer failures than it should. */
+    public boolean isDegraded() {
+        if (decision instanceof Decision.Wait wait) {
+            return switch (wait.reason()) {
+                case QuorumLost, MemberDown, Corrupt, QuorumAtRisk -> true;
+                default -> false;
+            };
+        }
+        return decision instanceof Decision.Blocked blocked
+                && blocked.reason() != Decision.Reason.Paused
+                && blocked.reason() != Decision.Reason.UpdatePending
+                && blocked.reason() != Decision.Reason.ImageRejected;
+    }
+}

@@ -1,0 +1,237 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.Mode;
+import io.metastore.operator.api.Promotion;
+import io.metastore.operator.api.StandbySpec;
+import io.metastore.operator.manifest.Images;
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.Standbys;
+import io.metastore.operator.member.ModeReport;
+import io.metastore.operator.reconcile.Finding;
+import io.metastore.operator.reconcile.JobState;
+import io.metastore.operator.reconcile.JobTroubles;
+import io.metastore.operator.reconcile.cluster.dependent.PrimarySecret;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries out {@code spec.standby.promote} with a job, once. A request that stayed in force would
+ * undo a later switch in the other direction, or fail over at the next broken link. So the status
+ * remembers the value that has had its turn. Any thread.
+ */
+final class Promotions {
+    static final String CONDITION = "Promoted";
+
+    private static final String AGAIN =
+            "To ask again, remove spec.standby.promote, and then set it again";
+
+    /**
+     * @param handled the value that must not be carried out again
+     */
+    record Progress(@Nullable Promotion handled, Optional<Finding> finding) {
+        Progress(@Nullable Promotion handled, Finding finding) {
+            this(handled, Optional.of(finding));
+        }
+    }
+
+    private final KubernetesClient client;
+    private final Images images;
+    private final JobTroubles troubles;
+
+    Promotions(KubernetesClient client, Images images) {
+        this.client = client;
+        this.images = images;
+        this.troubles = new JobTroubles(client);
+    }
+
+    /**
+     * @param report empty if the cluster has no leader
+     */
+    Progress advance(MetaStoreCluster cluster, Optional<ModeReport> report) {
+        Promotion wanted = wanted(cluster);
+        boolean primary = report.filter(known -> known.mode() == Mode.Primary).isPresent();
+        Names names = Names.of(cluster);
+        Job job = job(names, names.promotionJob()).get();
+        Job abort = job(names, names.abortJob()).get();
+        Promotion handled = handled(cluster);
+        if (cluster.getSpec().isPaused()) {
+            return new Progress(
+                    handled,
+                    Optional.ofNullable(wanted)
+                            .map(
+                                    any ->
+                                            Finding.unknown(
+                                                    CONDITION, "Paused", "paused by spec.paused")));
+        }
+        boolean outdated =
+                job != null
+                        && (job.isMarkedForDeletion() || !String.valueOf(wanted).equals(kind(job)));
+        if (job != null && outdated) {
+            if (wanted != Promotion.Switch && !primary && abort == null && needsAbort(job)) {
+                client.resource(Standbys.abort(cluster, job)).create();
+            }
+            delete(job);
+        }
+        // A forced promotion may fail and be withdrawn, and then the switch before it is undone.
+        boolean inReserve =
+                wanted == Promotion.AcceptDataLoss && abort != null && isSuspended(abort);
+        if (abort != null
+                && ((wanted != null && !inReserve)
+                        || primary
+                        || JobState.of(abort) == JobState.COMPLETE)) {
+            delete(abort);
+        }
+        if (wanted == null) {
+            return new Progress(
+                    null, Optional.ofNullable(abort).map(present -> undo(present, job == null)));
+        }
+        if (primary) {
+            return new Progress(
+                    wanted,
+                    Finding.holds(
+                            CONDITION,
+                            "Primary",
+                            "the cluster is the primary; send its clients here"));
+        }
+        if (job != null && !outdated) {
+            return follow(job, wanted, handled, report);
+        }
+        if (handled != null) {
+            return new Progress(wanted, stale());
+        }
+        if (job != null || (abort != null && !inReserve) || report.isEmpty()) {
+            return new Progress(
+                    null,
+                    Finding.unknown(
+                            CONDITION,
+                            "Waiting",
+                            "waiting for a leader, and for earlier jobs to end"));
+        }
+        client.resource(
+                        Standbys.promotion(
+                                cluster,
+                                images.pinnedTo(cluster.getStatus().image()),
+                                PrimarySecret.read(client, cluster).entries()))
+                .create();
+        return new Progress(null, running(names.promotionJob(), ""));
+    }
+
+    private static @Nullable Promotion wanted(MetaStoreCluster cluster) {
+        return Optional.ofNullable(cluster.getSpec().standby())
+                .map(StandbySpec::promote)
+                .orElse(null);
+    }
+
+    /** A request counts only if the operator has seen the cluster as a standby without it. */
+    static @Nullable Promotion handled(MetaStoreCluster cluster) {
+        Promotion wanted = wanted(cluster);
+        boolean open =
+                Optional.ofNullable(cluster.getStatus())
+                        .map(ClusterStatus::standby)
+                        .filter(
+                                before ->
+                                        before.mode() == Mode.Standby
+                                                || before.mode() == Mode.Loading)
+                        .filter(before -> before.handled() != wanted)
+                        .isPresent();
+        return open ? null : wanted;
+    }
+
+    private static Finding stale() {
+        return Finding.fails(
+                CONDITION,
+                "PromotionIgnored",
+                "spec.standby.promote is older than this standby, or has had its turn, and has no effect. "
+                        + AGAIN);
+    }
+
+    private Progress follow(
+            Job job, Promotion wanted, @Nullable Promotion handled, Optional<ModeReport> report) {
+        String name = job.getMetadata().getName();
+        return switch (JobState.of(job)) {
+            // The mode was read before the job, so it may be older than the promotion.
+            case COMPLETE ->
+                    new Progress(
+                            wanted,
+                            handled == null || report.isEmpty() ? running(name, "") : stale());
+            case FAILED ->
+                    new Progress(
+                            wanted,
+                            Finding.fails(
+                                    CONDITION,
+                                    "PromotionFailed",
+                                    "%s. %s".formatted(troubles.lastWords(job), AGAIN)));
+            case RUNNING ->
+                    new Progress(
+                            handled,
+                            report.filter(known -> known.stage() == ModeReport.Stage.Sealed)
+                                            .isPresent()
+                                    ? new Finding(
+                                            CONDITION,
+                                            "Unknown",
+                                            "StopEtcd",
+                                            "etcd rejects writes, and the standby has all its data. Send the clients here and stop all members of etcd"
+                                                    + " now, or remove spec.standby.promote to undo the switch",
+                                            true)
+                                    : running(
+                                            name,
+                                            troubles.obstacle(job)
+                                                    .map(cause -> ", but cannot start: " + cause)
+                                                    .orElse("")));
+        };
+    }
+
+    private static Finding running(String job, String obstacle) {
+        return Finding.unknown(
+                CONDITION, "Promoting", "job %s promotes the cluster%s".formatted(job, obstacle));
+    }
+
+    private Finding undo(Job abort, boolean switchEnded) {
+        String name = abort.getMetadata().getName();
+        if (JobState.of(abort) == JobState.FAILED) {
+            return Finding.fails(
+                    CONDITION,
+                    "AbortFailed",
+                    ("the switch was not undone: %s. If the primary rejects writes, set spec.standby.promote again."
+                                    + " Otherwise delete job %s")
+                            .formatted(troubles.lastWords(abort), name));
+        }
+        if (switchEnded && isSuspended(abort)) {
+            client.resource(abort)
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"suspend\":false}}");
+        }
+        return Finding.unknown(CONDITION, "Aborting", "job %s undoes the switch".formatted(name));
+    }
+
+    private static boolean isSuspended(Job job) {
+        return Boolean.TRUE.equals(job.getSpec().getSuspend());
+    }
+
+    /** An unfinished switch may have blocked the writes of the primary. */
+    private static boolean needsAbort(Job job) {
+        return Promotion.Switch.name().equals(kind(job)) && JobState.of(job) != JobState.COMPLETE;
+    }
+
+    private static String kind(Job job) {
+        return job.getMetadata().getAnnotations().getOrDefault(Standbys.PROMOTION_ANNOTATION, "");
+    }
+
+    private Resource<Job> job(Names names, String name) {
+        return client.batch().v1().jobs().inNamespace(names.namespace()).withName(name);
+    }
+
+    /** The job then remains until its pod has ended. */
+    private void delete(Job job) {
+        if (!job.isMarkedForDeletion()) {
+            client.resource(job).withPropagationPolicy(DeletionPropagation.FOREGROUND).delete();
+        }
+    }
+}

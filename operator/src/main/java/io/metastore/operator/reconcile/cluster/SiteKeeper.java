@@ -1,0 +1,111 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.Mode;
+import io.metastore.operator.api.StandbyStatus;
+import io.metastore.operator.manifest.Images;
+import io.metastore.operator.manifest.Standbys;
+import io.metastore.operator.member.MemberCalls;
+import io.metastore.operator.member.ModeReport;
+import io.metastore.operator.reconcile.Finding;
+import io.metastore.operator.reconcile.JobTroubles;
+import io.metastore.operator.reconcile.backup.AgentObserver;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps what lets a cluster survive the loss of a site. These are no steps of the planner, because
+ * a promotion must not wait for a member that is down.
+ */
+@ApplicationScoped
+public class SiteKeeper {
+    private final KubernetesClient client;
+    private final MemberCalls calls;
+    private final Promotions promotions;
+    private final LeaderZones zones;
+    private final JobTroubles troubles;
+
+    SiteKeeper(KubernetesClient client, MemberCalls calls, Images images) {
+        this.client = client;
+        this.calls = calls;
+        this.promotions = new Promotions(client, images);
+        this.zones = new LeaderZones(client);
+        this.troubles = new JobTroubles(client);
+    }
+
+    SiteState keep(MetaStoreCluster cluster, Observation observation) {
+        SiteState state = standby(cluster, observation).with(Repairs.of(cluster, observation));
+        return zones.keep(cluster, observation).map(state::with).orElse(state);
+    }
+
+    /**
+     * Every cluster is asked, because a switch makes the old primary a standby without its spec.
+     */
+    private SiteState standby(MetaStoreCluster cluster, Observation observation) {
+        Optional<ModeReport> report =
+                observation
+                        .leader()
+                        .filter(leader -> observation.entries().isPresent())
+                        .flatMap(leader -> calls.mode(observation.leaderAddress()));
+        Optional<StandbyStatus> before =
+                Optional.ofNullable(cluster.getStatus()).map(ClusterStatus::standby);
+        Mode mode =
+                report.map(ModeReport::mode).or(() -> before.map(StandbyStatus::mode)).orElse(null);
+        boolean shown =
+                cluster.getSpec().standby() != null || mode == Mode.Loading || mode == Mode.Standby;
+        if (!shown && before.isEmpty()) {
+            return new SiteState(Optional.empty(), List.of());
+        }
+        Promotions.Progress progress = promote(cluster, report);
+        if (!shown) {
+            return new SiteState(Optional.empty(), List.of());
+        }
+        Finding following =
+                report.map(
+                                known ->
+                                        Following.of(
+                                                cluster,
+                                                known,
+                                                () ->
+                                                        AgentObserver.pods(
+                                                                        client,
+                                                                        cluster,
+                                                                        Standbys.selector(cluster))
+                                                                .findFirst()
+                                                                .flatMap(troubles::of)))
+                        .orElse(
+                                Finding.unknown(
+                                        Following.CONDITION,
+                                        "NoLeader",
+                                        "the cluster has no leader"));
+        Optional<ModeReport> behind = report.filter(known -> known.mode() == Mode.Standby);
+        var status =
+                new StandbyStatus(
+                        mode,
+                        report.map(ModeReport::primary)
+                                .filter(urls -> !urls.isEmpty())
+                                .orElse(null),
+                        behind.map(known -> known.lagMillis() / 1000.0).orElse(null),
+                        behind.map(ModeReport::lagRevisions).orElse(null),
+                        progress.handled());
+        var state = new SiteState(Optional.of(status), List.of(following));
+        return progress.finding().map(state::with).orElse(state);
+    }
+
+    private Promotions.Progress promote(MetaStoreCluster cluster, Optional<ModeReport> report) {
+        try {
+            return promotions.advance(cluster, report);
+        } catch (KubernetesClientException e) {
+            return new Promotions.Progress(
+                    Promotions.handled(cluster),
+                    Finding.unknown(
+                            Promotions.CONDITION,
+                            "JobRejected",
+                            "the last attempt failed and will be retried: " + e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.metastore.operator.api.Mode;
+import io.metastore.operator.api.StandbyStatus;
+import io.metastore.operator.reconcile.Finding;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the status says about the standby, the zone of the leader and repairs.
+ *
+ * @param standby empty for a primary without {@code spec.standby}
+ */
+record SiteState(Optional<StandbyStatus> standby, List<Finding> findings) {
+    /** Whether the cluster is not a standby, and not about to become one. */
+    boolean isPrimary() {
+        return standby.map(status -> status.mode() == Mode.Primary).orElse(true);
+    }
+
+    /** A backup without data would take the place of a good one. */
+    boolean hasData() {
+        return isPrimary() || standby.filter(status -> status.mode() == Mode.Standby).isPresent();
+    }
+
+    /** Whether the writes of the primary may be blocked, so that the user waits for news. */
+    boolean isSwitching() {
+        return findings.stream()
+                .anyMatch(
+                        finding ->
+                                finding.type().equals(Promotions.CONDITION)
+                                        && finding.status().equals("Unknown"));
+    }
+
+    SiteState with(Finding other) {
+        return new SiteState(standby, Stream.concat(findings.stream(), Stream.of(other)).toList());
+    }
+}

@@ -1,0 +1,140 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.MemberStatus;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.member.MemberEntry;
+import io.metastore.operator.member.MemberReport;
+import io.metastore.operator.plan.Member;
+import io.metastore.operator.plan.ObservedState;
+import io.metastore.operator.reconcile.Conditions;
+import io.metastore.operator.reconcile.backup.BackupState;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the status of a cluster. */
+@ApplicationScoped
+public class StatusFactory {
+    private final Clock clock;
+
+    StatusFactory(Clock clock) {
+        this.clock = clock;
+    }
+
+    ClusterStatus status(
+            MetaStoreCluster cluster,
+            Observation observation,
+            Outcome outcome,
+            Surroundings around) {
+        BackupState backups = around.backups();
+        @Nullable ClusterStatus before = cluster.getStatus();
+        Long generation = cluster.getMetadata().getGeneration();
+        Conditions conditions =
+                new Conditions(clock, before == null ? null : before.conditions(), generation);
+        List<MemberStatus> members = members(observation);
+        Optional<Levels> levels = observation.levels();
+        List<Condition> all =
+                new ArrayList<>(conditions.of(outcome, observation.entries().isPresent()));
+        around.separation().map(conditions::of).ifPresent(all::add);
+        all.add(conditions.of(observation.image().verdict()));
+        levels.ifPresent(
+                known -> all.add(conditions.of(known, cluster.getSpec().finishOrDefault())));
+        backups.continuous().map(conditions::of).ifPresent(all::add);
+        backups.verified().ifPresent(verdict -> all.add(conditions.of(verdict.finding())));
+        around.site().findings().stream().map(conditions::of).forEach(all::add);
+        return new ClusterStatus(
+                generation,
+                observation.state().pods().size(),
+                (int) members.stream().filter(m -> m.healthy() && !m.learner()).count(),
+                observation.names().selector().entrySet().stream()
+                        .map(label -> label.getKey() + "=" + label.getValue())
+                        .sorted()
+                        .collect(Collectors.joining(",")),
+                clusterId(observation).orElse(before == null ? null : before.clusterId()),
+                oldestVersion(observation).orElse(null),
+                observation.image().image(),
+                levels.map(Levels::level).orElse(null),
+                levels.map(Levels::target).orElse(null),
+                levels.flatMap(Levels::since).map(Instant::toString).orElse(null),
+                members.stream()
+                        .filter(member -> member.role().equals("Leader"))
+                        .map(MemberStatus::name)
+                        .findFirst()
+                        .orElse(null),
+                outcome.text(),
+                backups.last().orElse(null),
+                backups.status().orElse(null),
+                around.site().standby().orElse(null),
+                members.isEmpty() && before != null ? silent(before) : members,
+                all);
+    }
+
+    /** Without a quorum, the status keeps the last known members. */
+    private static @Nullable List<MemberStatus> silent(ClusterStatus before) {
+        return before.members() == null
+                ? null
+                : before.members().stream()
+                        .map(
+                                m ->
+                                        new MemberStatus(
+                                                m.id(),
+                                                m.name(),
+                                                m.pod(),
+                                                "Unknown",
+                                                m.learner(),
+                                                false,
+                                                m.version(),
+                                                m.dbSize()))
+                        .toList();
+    }
+
+    private static Optional<String> clusterId(Observation observation) {
+        return observation.reports().values().stream()
+                .map(report -> Long.toHexString(report.clusterId()))
+                .findFirst();
+    }
+
+    private static Optional<String> oldestVersion(Observation observation) {
+        return observation.reports().values().stream()
+                .map(MemberReport::version)
+                .min(Comparator.naturalOrder());
+    }
+
+    private static List<MemberStatus> members(Observation observation) {
+        return observation.entries().orElse(List.of()).stream()
+                .map(entry -> member(observation, entry))
+                .sorted(Comparator.comparing(member -> String.valueOf(member.pod())))
+                .toList();
+    }
+
+    private static MemberStatus member(Observation observation, MemberEntry entry) {
+        ObservedState state = observation.state();
+        Member member = Observations.member(entry, observation.names());
+        int ordinal = member.ordinal();
+        Optional<MemberReport> report =
+                Optional.ofNullable(observation.reports().get(ordinal))
+                        .filter(r -> r.memberId() == entry.id());
+        boolean healthy = state.isHealthy(member);
+        String role =
+                entry.learner()
+                        ? "Learner"
+                        : !healthy ? "Unknown" : state.isLeader(member) ? "Leader" : "Follower";
+        return new MemberStatus(
+                Long.toHexString(entry.id()),
+                entry.name(),
+                ordinal == Member.FOREIGN ? null : observation.names().pod(ordinal),
+                role,
+                entry.learner(),
+                healthy,
+                report.map(MemberReport::version).orElse(null),
+                report.map(MemberReport::stateBytes).orElse(null));
+    }
+}

@@ -1,0 +1,82 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.VolumeOwners;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Makes the volumes follow {@code storage.whenDeleted}. This is not a step of the planner, because
+ * the cluster may be deleted right after the change: it must not wait for anything.
+ */
+@ApplicationScoped
+public class VolumeKeeper {
+    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    private static final String RETAIN =
+            "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenDeleted\":\"Retain\"}}}";
+
+    private final KubernetesClient client;
+
+    VolumeKeeper(KubernetesClient client) {
+        this.client = client;
+    }
+
+    /** The volumes of a paused cluster are still saved from deletion, but not given up to it. */
+    void keep(MetaStoreCluster cluster) {
+        if (cluster.getSpec().isPaused()
+                && cluster.getSpec().storageOrDefault().deletesWhenDeleted()) {
+            return;
+        }
+        Names names = Names.of(cluster);
+        // First, because the stateful set would take its claims back.
+        retainInStatefulSet(names);
+        client
+                .persistentVolumeClaims()
+                .inNamespace(names.namespace())
+                .withLabels(names.selector())
+                .list()
+                .getItems()
+                .stream()
+                .filter(
+                        c ->
+                                Observations.ordinal(c.getMetadata().getName(), names.claims())
+                                        .isPresent())
+                .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
+                .forEach(claim -> setOwners(cluster, claim));
+    }
+
+    private void retainInStatefulSet(Names names) {
+        var resource =
+                client.apps()
+                        .statefulSets()
+                        .inNamespace(names.namespace())
+                        .withName(names.cluster());
+        StatefulSet set = resource.get();
+        var policy = set == null ? null : set.getSpec().getPersistentVolumeClaimRetentionPolicy();
+        if (policy != null && "Delete".equals(policy.getWhenDeleted())) {
+            resource.patch(MERGE, RETAIN);
+        }
+    }
+
+    private void setOwners(MetaStoreCluster cluster, PersistentVolumeClaim claim) {
+        List<OwnerReference> present = claim.getMetadata().getOwnerReferences();
+        List<OwnerReference> wanted = VolumeOwners.of(cluster, present);
+        if (wanted.equals(present)) {
+            return;
+        }
+        // With the UID, the patch fails for a newer claim of the same name.
+        var metadata = Map.of("uid", claim.getMetadata().getUid(), "ownerReferences", wanted);
+        client.resource(claim)
+                .patch(
+                        MERGE,
+                        client.getKubernetesSerialization().asJson(Map.of("metadata", metadata)));
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * Objects that do not depend on the state of a cluster. The operator SDK keeps them as their
- * manifests describe.
- */
-@NullMarked
-package io.metastore.operator.reconcile.dependent;
-
-import org.jspecify.annotations.NullMarked;

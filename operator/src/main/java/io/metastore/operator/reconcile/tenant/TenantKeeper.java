@@ -1,0 +1,254 @@
+package io.metastore.operator.reconcile.tenant;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.metastore.api.TenantFacts;
+import io.metastore.api.tenant.ListTenantsResponse;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantLimits;
+import io.metastore.api.tenant.TenantSettings;
+import io.metastore.api.tenant.Texts;
+import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.MetaStoreTenant;
+import io.metastore.operator.api.TenantsSpec;
+import io.metastore.operator.api.VolumePolicy;
+import io.metastore.operator.certificate.Authority;
+import io.metastore.operator.certificate.Issued;
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.TenantAddress;
+import io.metastore.operator.member.ClusterTls;
+import io.metastore.operator.member.MemberAddress;
+import io.metastore.operator.member.MemberCallException;
+import io.metastore.operator.member.TenantCalls;
+import io.metastore.operator.reconcile.MemberConnections;
+import io.metastore.operator.reconcile.PodReports;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Keeps tenants in their clusters. Only the operator calls as the administrator. Methods throw
+ * {@link TenantObstacle}.
+ */
+@ApplicationScoped
+public class TenantKeeper {
+    /**
+     * Without an authority, a host name and being open, only the administrator reaches a tenant.
+     */
+    private static final TenantSettings CLOSED =
+            TenantSettings.newBuilder()
+                    .setAuthorities(Texts.getDefaultInstance())
+                    .setHosts(Texts.getDefaultInstance())
+                    .setOpen(false)
+                    .build();
+
+    /**
+     * A member that responds, and what it has said.
+     *
+     * @param info empty if the cluster lacks the tenant
+     */
+    record Link(
+            MetaStoreCluster cluster,
+            MemberAddress member,
+            String name,
+            Optional<TenantInfo> info) {
+        Link with(TenantInfo changed) {
+            return new Link(cluster, member, name, Optional.of(changed));
+        }
+
+        boolean overcommits() {
+            return cluster.getSpec().tenantsOrDefault().overcommits();
+        }
+    }
+
+    private final KubernetesClient client;
+    private final MemberConnections connections;
+    private final TenantCalls calls;
+
+    public TenantKeeper(KubernetesClient client, MemberConnections connections, TenantCalls calls) {
+        this.client = client;
+        this.connections = connections;
+        this.calls = calls;
+    }
+
+    /** From the API server, because a cache may not know yet that the data is to be kept. */
+    Optional<MetaStoreTenant> latest(MetaStoreTenant tenant) {
+        return Optional.ofNullable(client.resource(tenant).get())
+                .filter(now -> now.getMetadata().getUid().equals(tenant.getMetadata().getUid()));
+    }
+
+    Optional<MetaStoreCluster> cluster(MetaStoreTenant tenant, String name) {
+        return Optional.ofNullable(
+                        client.resources(MetaStoreCluster.class)
+                                .inNamespace(tenant.clusterNamespace())
+                                .withName(name)
+                                .get())
+                .filter(cluster -> !cluster.isMarkedForDeletion());
+    }
+
+    static boolean allows(MetaStoreCluster cluster, MetaStoreTenant tenant) {
+        String namespace = tenant.getMetadata().getNamespace();
+        return namespace.equals(cluster.getMetadata().getNamespace())
+                || cluster.getSpec().tenantsOrDefault().lists(namespace);
+    }
+
+    /** Why a cluster cannot have any tenant. */
+    static Optional<TenantObstacle> unfit(MetaStoreCluster cluster) {
+        if (cluster.getSpec().tls() == null) {
+            return Optional.of(
+                    new TenantObstacle(
+                            "NoTls",
+                            "the cluster has no spec.tls, and certificates tell tenants apart; create one that has"));
+        }
+        return Optional.ofNullable(cluster.getStatus())
+                .map(ClusterStatus::level)
+                .filter(level -> level < TenantsSpec.LEVEL)
+                .map(
+                        level ->
+                                new TenantObstacle(
+                                        "UpgradeNotFinished",
+                                        "tenants need level %d, and the cluster is at %d; upgrade it, and set its spec.upgrade.finish"
+                                                .formatted(TenantsSpec.LEVEL, level)));
+    }
+
+    Link link(MetaStoreCluster cluster, MetaStoreTenant tenant) {
+        String name = tenant.nameInCluster();
+        return ask(cluster, member -> new Link(cluster, member, name, calls.get(member, name)));
+    }
+
+    public ListTenantsResponse list(MetaStoreCluster cluster) {
+        return ask(cluster, calls::list);
+    }
+
+    private <T> T ask(MetaStoreCluster cluster, Function<MemberAddress, T> question) {
+        String cause = "no member is ready";
+        for (MemberAddress member :
+                connections.to(cluster, readyMembers(Names.of(cluster))).values()) {
+            try {
+                return question.apply(member);
+            } catch (MemberCallException e) {
+                // The rest is about the internals of gRPC.
+                cause = String.valueOf(e.getMessage()).split("\n| Name resolution delay", 2)[0];
+            }
+        }
+        throw new TenantObstacle(
+                "ClusterUnavailable",
+                "the cluster %s does not respond: %s"
+                        .formatted(cluster.getMetadata().getName(), cause));
+    }
+
+    private Map<Integer, String> readyMembers(Names names) {
+        Map<Integer, String> targets = new TreeMap<>();
+        client
+                .pods()
+                .inNamespace(names.namespace())
+                .withLabels(names.selector())
+                .list()
+                .getItems()
+                .stream()
+                .filter(Readiness::isPodReady)
+                .flatMap(pod -> PodReports.target(pod).stream())
+                .forEach(target -> targets.put(targets.size(), target));
+        return targets;
+    }
+
+    static void requireNotPaused(MetaStoreCluster cluster) {
+        if (cluster.getSpec().isPaused()) {
+            throw new TenantObstacle(
+                    "Paused", "the cluster is paused, so its tenants are not changed");
+        }
+    }
+
+    /**
+     * Adds the tenant, or adopts the one that has its name, for the clients of this authority
+     * alone.
+     */
+    Link admit(Link link, Authority authority, TenantLimits limits, TenantAddress address) {
+        var settings =
+                TenantSettings.newBuilder()
+                        .setAuthorities(
+                                Texts.newBuilder().addValues(authority.own().certificate()));
+        if (address.own()) {
+            settings.setHosts(Texts.newBuilder().addValues(address.host()));
+        }
+        if (link.info().isEmpty()) {
+            return link.with(
+                    calls.add(
+                            link.member(),
+                            link.name(),
+                            settings.setLimits(limits).build(),
+                            link.overcommits()));
+        }
+        TenantSettings has = link.info().get().getSettings();
+        List<X509Certificate> present =
+                has.getAuthorities().getValuesList().stream()
+                        .map(pem -> new Issued(pem, "").parse())
+                        .toList();
+        return present.equals(List.of(authority.own().parse()))
+                        && (!address.own() || has.getHosts().equals(settings.getHosts()))
+                ? link
+                : set(link, settings.build());
+    }
+
+    Link limit(Link link, TenantLimits limits) {
+        return link.info().orElseThrow().getSettings().getLimits().equals(limits)
+                ? link
+                : set(link, TenantSettings.newBuilder().setLimits(limits).build());
+    }
+
+    private Link set(Link link, TenantSettings settings) {
+        return link.with(calls.set(link.member(), link.name(), settings, link.overcommits()));
+    }
+
+    /**
+     * Ends the access and the connections of its clients. A namespace that is not allowed deletes
+     * no data.
+     */
+    void end(MetaStoreCluster cluster, MetaStoreTenant tenant) {
+        if (unfit(cluster).isPresent()) {
+            return;
+        }
+        requireNotPaused(cluster);
+        Link link = link(cluster, tenant);
+        if (link.info().isEmpty()) {
+            return;
+        }
+        TenantInfo info = link.info().get();
+        if (tenant.getSpec().whenDeleted() == VolumePolicy.Delete && allows(cluster, tenant)) {
+            calls.remove(link.member(), info);
+        } else if (!info.getSettings().toBuilder().clearLimits().build().equals(CLOSED)) {
+            set(link, CLOSED);
+        }
+    }
+
+    /** Removes what an earlier tenant of this name has left behind when it moved. */
+    void removeRemainder(Link link) {
+        calls.remove(link.member(), link.info().orElseThrow());
+    }
+
+    /** Uses the secret as a client does. */
+    void check(Link link, Secret secret, TenantAddress address) {
+        TenantInfo info = link.info().orElseThrow();
+        if (!TenantFacts.isPrimary(info)) {
+            throw new TenantObstacle(
+                    "Standby",
+                    "the tenant is a standby; switch to it or promote it with metastore standby and --tenant "
+                            + link.name());
+        }
+        ClusterTls tls = MemberConnections.tls(address.host(), secret);
+        if (calls.read(new MemberAddress(link.member().target(), tls)) != info.getClusterId()) {
+            throw new TenantObstacle("Failed", "the secret does not lead to this tenant");
+        }
+        if (info.getAlarmsList().contains("NOSPACE")) {
+            throw new TenantObstacle(
+                    "NoSpace",
+                    "writes are refused; raise spec.quota, or delete keys, compact and disarm the alarm");
+        }
+    }
+}

@@ -1,0 +1,300 @@
+package io.metastore.operator.reconcile.tenant;
+
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantLimits;
+import io.metastore.api.tenant.TenantPlace;
+import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.MetaStoreTenant;
+import io.metastore.operator.api.Mode;
+import io.metastore.operator.api.StandbyStatus;
+import io.metastore.operator.api.TenantSpec;
+import io.metastore.operator.api.TenantStatus;
+import io.metastore.operator.certificate.Authority;
+import io.metastore.operator.manifest.DataStore;
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.StandIns;
+import io.metastore.operator.manifest.TenantAddress;
+import io.metastore.operator.manifest.WantedLimits;
+import io.metastore.operator.reconcile.Conditions;
+import io.metastore.operator.reconcile.Finding;
+import io.metastore.operator.reconcile.backup.BackupState;
+import io.metastore.operator.reconcile.backup.BackupVerifier;
+import io.metastore.operator.reconcile.cluster.CertificateKeeper;
+import io.metastore.operator.reconcile.tenant.TenantKeeper.Link;
+import io.metastore.operator.reconcile.tenant.TenantMoves.Progress;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One reconciliation of a tenant. What it has achieved and seen remains when a step fails. One
+ * thread.
+ */
+public final class TenantPass {
+    public static final String READY = "Ready";
+    public static final String APPLIED = "Applied";
+
+    private final MetaStoreTenant tenant;
+    private final TenantKeeper keeper;
+    private final CertificateKeeper certificates;
+    private final TenantExtras extras;
+    private final TenantPlaces places;
+    private final TenantMoves moves;
+    private final List<TenantObstacle> obstacles = new ArrayList<>();
+
+    private MetaStoreCluster standIn;
+    private @Nullable Link link;
+    private @Nullable String name;
+    private @Nullable String home;
+    private @Nullable String movingTo;
+    private Progress progress;
+    private @Nullable String secretName;
+    private @Nullable String dataStore;
+
+    /** What all passes work with. */
+    record Tools(
+            TenantKeeper keeper,
+            CertificateKeeper certificates,
+            TenantExtras extras,
+            TenantPlaces places,
+            TenantMoves moves) {}
+
+    TenantPass(MetaStoreTenant tenant, Tools tools) {
+        this.tenant = tenant;
+        keeper = tools.keeper();
+        certificates = tools.certificates();
+        extras = tools.extras();
+        places = tools.places();
+        moves = tools.moves();
+        home = tenant.statusOrNone().cluster();
+        movingTo = tenant.statusOrNone().movingTo();
+        progress = new Progress(tenant.home(), Optional.empty(), false);
+        standIn = StandIns.of(tenant, null);
+        name = tenant.statusOrNone().name();
+        secretName = tenant.statusOrNone().secretName();
+        dataStore = tenant.statusOrNone().dataStore();
+    }
+
+    /** Takes the steps that are due. The receiver gets each finding. */
+    TenantStatus run(Clock clock, Consumer<Finding> receiver) {
+        attempt(this::keep);
+        List<Finding> findings = new ArrayList<>(List.of(ready(), applied()));
+        BackupState backup = extras.backup(standIn);
+        backup.continuous().map(BackupState.Continuous::finding).ifPresent(findings::add);
+        backup.verified().map(BackupVerifier.Verdict::finding).ifPresent(findings::add);
+        findings.forEach(receiver);
+
+        Long generation = tenant.getMetadata().getGeneration();
+        var conditions = new Conditions(clock, tenant.statusOrNone().conditions(), generation);
+        Optional<TenantInfo> info = Optional.ofNullable(link).flatMap(Link::info);
+        return new TenantStatus(
+                generation,
+                name,
+                home,
+                movingTo,
+                secretName,
+                dataStore,
+                info.map(told -> size(told.getSizeBytes())).orElse(null),
+                info.map(told -> size(told.getSettings().getLimits().getQuotaBytes()))
+                        .orElse(tenant.statusOrNone().quota()),
+                backup.status().orElse(null),
+                findings.stream().map(conditions::of).toList());
+    }
+
+    private void attempt(Runnable step) {
+        TenantObstacle.in(step).ifPresent(obstacles::add);
+    }
+
+    /** Whether a job moves the tenant, and may wait for its service. */
+    boolean isMoving() {
+        return progress.running();
+    }
+
+    private void keep() {
+        if (movingTo != null) {
+            progress = moves.advance(tenant, movingTo);
+            if (progress.finding().isEmpty()) {
+                home = progress.holder();
+                movingTo = null;
+            }
+        }
+        MetaStoreCluster cluster = allowedCluster();
+        Optional<ClusterStatus> state = Optional.ofNullable(cluster.getStatus());
+        standIn = StandIns.of(tenant, state.map(ClusterStatus::image).orElse(null));
+        Link found = keeper.link(cluster, tenant);
+        link = found;
+        TenantKeeper.requireNotPaused(cluster);
+        if (cluster.getSpec().standby() != null
+                && state.map(ClusterStatus::standby).map(StandbyStatus::mode).orElse(null)
+                        != Mode.Primary) {
+            throw new TenantObstacle(
+                    "Standby", "the cluster is a standby, whose tenants are those of its primary");
+        }
+        if (name == null) {
+            // The status has the name before the cluster does, so that a deletion never misses the
+            // tenant.
+            home = places.first(tenant, cluster);
+            name = tenant.nameInCluster();
+            return;
+        }
+        if (movingTo == null && !isHere(found)) {
+            join(found.info().orElseThrow());
+            return;
+        }
+        if (movingTo != null && (found.info().isEmpty() || !isHere(found))) {
+            return;
+        }
+        home = Objects.requireNonNullElse(home, progress.holder());
+        provide(cluster, found);
+        if (movingTo == null && !progress.holder().equals(tenant.clusterName())) {
+            places.requireRoute(tenant, cluster, tenant.clusterName());
+            announce(progress.holder(), tenant.clusterName());
+        }
+    }
+
+    /** Somebody else has begun this move, or the status was lost. */
+    private void join(TenantInfo info) {
+        if (info.getPlace() == TenantPlace.LEAVING || info.getPlace() == TenantPlace.GONE) {
+            announce(progress.holder(), info.getOtherCluster());
+        } else {
+            announce(info.getOtherCluster(), progress.holder());
+        }
+    }
+
+    /** The status has both clusters before a job starts, so that no copy is forgotten. */
+    private void announce(String from, String to) {
+        home = from;
+        movingTo = to;
+        progress = new Progress(from, Optional.of(TenantMoves.moving(from, to)), false);
+    }
+
+    private static boolean isHere(Link found) {
+        return found.cluster().getSpec().pool() == null
+                || found.info().filter(info -> info.getPlace() != TenantPlace.HERE).isEmpty();
+    }
+
+    private void provide(MetaStoreCluster cluster, Link found) {
+        TenantAddress address = TenantAddress.of(tenant, cluster);
+        if (address.own() && movingTo == null) {
+            places.point(tenant, progress.holder());
+        }
+        TenantLimits limits = WantedLimits.of(tenant.getSpec());
+        String given =
+                Optional.ofNullable(tenant.getSpec().authority())
+                        .map(TenantSpec.Authority::secretName)
+                        .orElse(null);
+        Authority authority = certificates.authorityOfTenant(standIn, given);
+        // Only then may it issue anything: the cluster refuses its own authority, whose root is the
+        // administrator.
+        Link admitted = keeper.admit(found, authority, limits, address);
+        link = admitted;
+        certificates.keepRootOfTenant(standIn, authority, Names.of(cluster), address);
+        secretName = Names.of(standIn).rootSecret();
+        attempt(() -> link = keeper.limit(admitted, limits));
+        if (tenant.statusOrNone().quota() != null) {
+            attempt(() -> extras.startAgent(standIn, address));
+        }
+        keepDataStore(given, address);
+    }
+
+    private MetaStoreCluster allowedCluster() {
+        String named = tenant.clusterNamespace() + "/" + progress.holder();
+        MetaStoreCluster cluster =
+                keeper.cluster(tenant, progress.holder())
+                        .orElseThrow(
+                                () ->
+                                        new TenantObstacle(
+                                                "ClusterMissing",
+                                                "spec.cluster: there is no MetaStoreCluster "
+                                                        + named
+                                                        + (progress.holder()
+                                                                        .equals(
+                                                                                tenant
+                                                                                        .clusterName())
+                                                                ? ""
+                                                                : ", which had the data; bring it back, or create the tenant again")));
+        if (!TenantKeeper.allows(cluster, tenant)) {
+            if (name != null) {
+                keeper.end(cluster, tenant);
+            }
+            throw new TenantObstacle(
+                    "NotAllowed",
+                    "the cluster %s does not list %s in spec.tenants.namespaces"
+                            .formatted(named, tenant.getMetadata().getNamespace()));
+        }
+        Optional<TenantObstacle> unfit = TenantKeeper.unfit(cluster);
+        if (unfit.isPresent()) {
+            throw unfit.get();
+        }
+        return cluster;
+    }
+
+    private void keepDataStore(@Nullable String givenAuthority, TenantAddress address) {
+        if (Boolean.TRUE.equals(tenant.getSpec().kamaji())) {
+            Names own = Names.of(standIn);
+            String authority = Objects.requireNonNullElse(givenAuthority, own.authoritySecret());
+            extras.keep(DataStore.of(tenant.nameInCluster(), own, authority, address));
+            dataStore = tenant.nameInCluster();
+        } else {
+            extras.deleteDataStore(tenant);
+            dataStore = null;
+        }
+    }
+
+    /** A change that is refused leaves the secret working. */
+    private Finding ready() {
+        Link reached = link;
+        if (reached == null || reached.info().isEmpty() || secretName == null) {
+            Finding cause = applied();
+            return Finding.lacks(READY, cause.reason(), cause.message());
+        }
+        if (progress.running() || !isHere(reached)) {
+            // A read could meet the handover, which clients wait for.
+            Finding cause = applied();
+            return cause.warning() && !isHere(reached)
+                    ? Finding.lacks(READY, cause.reason(), cause.message())
+                    : Conditions.find(tenant.statusOrNone().conditions(), READY)
+                            .map(
+                                    last ->
+                                            new Finding(
+                                                    READY,
+                                                    last.getStatus(),
+                                                    last.getReason(),
+                                                    last.getMessage(),
+                                                    false))
+                            .orElseGet(() -> Finding.lacks(READY, cause.reason(), cause.message()));
+        }
+        TenantAddress address = TenantAddress.of(tenant, reached.cluster());
+        return TenantObstacle.in(
+                        () -> keeper.check(reached, certificates.root(Names.of(standIn)), address))
+                .map(obstacle -> obstacle.as(READY))
+                .orElse(
+                        Finding.holds(
+                                READY,
+                                "SecretWorks",
+                                "a client has read with the secret " + secretName));
+    }
+
+    private Finding applied() {
+        if (!obstacles.isEmpty()) {
+            return obstacles.get(0).as(APPLIED);
+        }
+        if (progress.finding().isPresent()) {
+            return progress.finding().get();
+        }
+        return secretName == null
+                ? Finding.lacks(APPLIED, "Adding", "the tenant is being added")
+                : Finding.holds(APPLIED, "Applied", "the tenant is as specified");
+    }
+
+    /** Whole MiB, so that the status does not change with each write. */
+    public static String size(long bytes) {
+        long mebibytes = (bytes + (1 << 20) - 1) >> 20;
+        return mebibytes > 0 && mebibytes % 1024 == 0 ? mebibytes / 1024 + "Gi" : mebibytes + "Mi";
+    }
+}

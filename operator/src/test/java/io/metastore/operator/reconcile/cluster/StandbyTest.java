@@ -1,0 +1,219 @@
+package io.metastore.operator.reconcile.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobStatusBuilder;
+import io.metastore.operator.api.MetaStoreBackup;
+import io.metastore.operator.api.Mode;
+import io.metastore.operator.api.StandbyStatus;
+import io.metastore.operator.member.ModeReport;
+import io.metastore.operator.member.ModeReport.Stage;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A standby follows, and is promoted only as often as the user asks for it. */
+@Tag("any-java")
+final class StandbyTest extends ReconcilerFixture {
+    private static final String FROM = "http://primary:2379";
+
+    private void is(Mode mode, Stage stage, long lagMillis) {
+        members.mode = new ModeReport(mode, FROM, lagMillis, 7, stage, "");
+    }
+
+    private void promote(String how) {
+        specify("{replicas: 1, standby: {from: '%s', promote: %s}}".formatted(FROM, how));
+        twice();
+    }
+
+    private void twice() {
+        reconcile();
+        reconcile();
+    }
+
+    private void follow() {
+        is(Mode.Standby, Stage.Following, 250);
+        promote("null");
+        settle();
+    }
+
+    private List<Job> jobs() {
+        return client.batch().v1().jobs().inNamespace("team").list().getItems();
+    }
+
+    private List<String> command() {
+        assertThat(jobs()).hasSize(1);
+        return jobs().get(0).getSpec().getTemplate().getSpec().getContainers().get(0).getArgs();
+    }
+
+    private void endJob(String how) {
+        Job job = jobs().get(0);
+        job.setStatus(
+                new JobStatusBuilder()
+                        .addNewCondition()
+                        .withType(how)
+                        .withStatus("True")
+                        .endCondition()
+                        .build());
+        client.resource(job).serverSideApply();
+        twice();
+    }
+
+    private void cleanUpJobs() {
+        jobs().forEach(job -> client.resource(job).delete());
+        twice();
+    }
+
+    @Test
+    void the_status_has_the_lag_and_a_standby_that_falls_behind_is_reported_once() {
+        follow();
+        assertThat(cluster.getStatus().standby())
+                .isEqualTo(new StandbyStatus(Mode.Standby, FROM, 0.25, 7L, null));
+        assertThat(conditionOf("Following").getStatus()).isEqualTo("True");
+        is(Mode.Standby, Stage.Idle, 60_000);
+        twice();
+        assertThat(conditionOf("Following").getMessage()).contains("deployment/demo-follower");
+        assertThat(eventReasons()).containsOnlyOnce("StandbyBehind");
+    }
+
+    @Test
+    void a_switch_that_stays_in_the_spec_does_not_undo_the_way_back() {
+        follow();
+        promote("Switch");
+        assertThat(command()).startsWith("standby", "switch");
+        is(Mode.Primary, Stage.Promoted, 0);
+        endJob("Complete");
+        assertThat(conditionOf("Promoted").getStatus()).isEqualTo("True");
+
+        is(Mode.Standby, Stage.Yielded, 0);
+        startOperator();
+        cleanUpJobs();
+        assertThat(jobs()).isEmpty();
+        assertThat(conditionOf("Promoted").getReason()).isEqualTo("PromotionIgnored");
+
+        promote("null");
+        promote("Switch");
+        assertThat(command()).startsWith("standby", "switch");
+    }
+
+    @Test
+    void a_forced_promotion_that_was_refused_does_not_wait_for_a_broken_link() {
+        follow();
+        promote("AcceptDataLoss");
+        endJob("Failed");
+        assertThat(eventReasons()).containsOnlyOnce("PromotionFailed");
+        is(Mode.Standby, Stage.Idle, 60_000);
+        cleanUpJobs();
+        assertThat(jobs()).isEmpty();
+    }
+
+    @Test
+    void a_cluster_that_is_created_with_a_promotion_is_not_promoted() {
+        is(Mode.Standby, Stage.Idle, 60_000);
+        promote("AcceptDataLoss");
+        settle();
+        twice();
+        assertThat(jobs()).isEmpty();
+        assertThat(conditionOf("Promoted").getMessage()).contains("set it again");
+    }
+
+    @Test
+    void a_switch_that_is_withdrawn_is_undone_even_without_the_name_of_the_primary() {
+        follow();
+        promote("Switch");
+        is(Mode.Standby, Stage.Sealed, 0);
+        reconcile();
+        assertThat(eventReasons()).contains("StopEtcd");
+        specify("{replicas: 1}");
+        reconcile();
+        assertThat(jobs().get(0).getSpec().getSuspend()).as("until the switch has ended").isTrue();
+        reconcile();
+        assertThat(jobs().get(0).getSpec().getSuspend()).isFalse();
+        assertThat(command()).contains("--from=" + FROM, "--abort");
+        endJob("Complete");
+        assertThat(jobs()).isEmpty();
+    }
+
+    @Test
+    void a_forced_promotion_takes_the_place_of_a_switch_without_waking_the_primary() {
+        follow();
+        promote("Switch");
+        endJob("Failed");
+        promote("AcceptDataLoss");
+        assertThat(jobs())
+                .map(
+                        job ->
+                                job.getMetadata().getName().replaceAll(".*-", "")
+                                        + " "
+                                        + Boolean.TRUE.equals(job.getSpec().getSuspend()))
+                .containsExactlyInAnyOrder("promote false", "abort true");
+        assertThat(jobs())
+                .filteredOn(job -> job.getMetadata().getName().endsWith("-promote"))
+                .flatMap(
+                        job ->
+                                job.getSpec()
+                                        .getTemplate()
+                                        .getSpec()
+                                        .getContainers()
+                                        .get(0)
+                                        .getArgs())
+                .startsWith("standby", "promote");
+
+        promote("null");
+        twice();
+        assertThat(command()).contains("--abort");
+        assertThat(jobs().get(0).getSpec().getSuspend()).isFalse();
+    }
+
+    @Test
+    void removing_the_standby_from_the_spec_promotes_nothing() {
+        follow();
+        specify("{replicas: 1}");
+        twice();
+        assertThat(jobs()).isEmpty();
+        assertThat(cluster.getStatus().takesWrites()).isFalse();
+        assertThat(conditionOf("Following").getReason()).isEqualTo("NoFollower");
+    }
+
+    @Test
+    void a_paused_standby_is_promoted_only_afterwards() {
+        follow();
+        specify(
+                "{replicas: 1, paused: true, standby: {from: '%s', promote: Switch}}"
+                        .formatted(FROM));
+        twice();
+        assertThat(jobs()).isEmpty();
+        promote("Switch");
+        assertThat(jobs()).hasSize(1);
+    }
+
+    @Test
+    void users_and_backups_wait_for_their_time() {
+        String spec =
+                "{replicas: 1, tls: {}, auth: {}, backup: {claimName: a, schedule: '* * * * *', continuous: {}}%s}";
+        is(Mode.Loading, Stage.Following, 0);
+        specify(spec.formatted(", standby: {from: '" + FROM + "'}"));
+        settle();
+        assertThat(client.resources(MetaStoreBackup.class).inNamespace("team").list().getItems())
+                .isEmpty();
+        assertThat(cluster.getStatus().backup()).isNull();
+        is(Mode.Primary, Stage.Promoted, 0);
+        twice();
+        assertThat(client.resources(MetaStoreBackup.class).inNamespace("team").list().getItems())
+                .isNotEmpty();
+        assertThat(members.secured).isNull();
+        specify(spec.formatted(""));
+        twice();
+        assertThat(members.secured).isNotNull();
+        assertThat(cluster.getStatus().standby()).isNull();
+    }
+
+    @Test
+    void an_old_program_gets_no_follower() {
+        promote("null");
+        settle();
+        assertThat(cluster.getStatus().standby().mode()).isEqualTo(Mode.Primary);
+        assertThat(conditionOf("Following").getReason()).isEqualTo("LevelTooLow");
+    }
+}

@@ -1,0 +1,294 @@
+package io.metastore.operator.reconcile.tenant;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.grpc.Status;
+import io.metastore.api.TenantLimit;
+import io.metastore.api.tenant.TenantLimits;
+import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.MetaStoreTenant;
+import io.metastore.operator.api.TenantSpec;
+import io.metastore.operator.api.TenantsSpec;
+import io.metastore.operator.certificate.Authority;
+import io.metastore.operator.certificate.Issued;
+import io.metastore.operator.manifest.StandIns;
+import io.metastore.operator.manifest.TlsSecrets;
+import io.metastore.operator.reconcile.Conditions;
+import io.metastore.operator.reconcile.MemberConnections;
+import io.metastore.operator.reconcile.cluster.ReconcilerFixture;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A tenant in the namespace shop, of a cluster in the namespace team. */
+final class TenantReconcilerTest extends ReconcilerFixture {
+    private static final String NAME = "shop.acme";
+    private static final String SECRET = "acme.tenant.root";
+    private static final String ALLOWING = "tls: {}, tenants: {namespaces: [shop]}";
+
+    private final FakeTenants tenants = new FakeTenants();
+    private final MetaStoreTenant tenant =
+            Serialization.unmarshal(
+                    "metadata: {name: acme, namespace: shop, uid: t, generation: 1}",
+                    MetaStoreTenant.class);
+
+    @BeforeEach
+    void runCluster() {
+        specify("{replicas: 1, pod: {serviceAccountName: admin}, %s}".formatted(ALLOWING));
+        settle();
+        publish(ALLOWING, TenantsSpec.LEVEL);
+    }
+
+    @Test
+    void the_secret_has_both_authorities_and_the_endpoints_and_is_renewed() {
+        ask("");
+        String first = text(SECRET, "tls.crt");
+
+        assertThat(reason("Ready")).isEqualTo("SecretWorks");
+        assertThat(text(SECRET, "endpoints")).isEqualTo("https://demo-client.team.svc:2379");
+        assertThat(text(SECRET, "ca.crt"))
+                .isEqualTo(
+                        text("acme.tenant-ca", "tls.crt")
+                                + TlsSecrets.text(ofCluster("demo-ca"), "tls.crt"));
+        assertThat(authorities()).containsExactly(text("acme.tenant-ca", "tls.crt"));
+        assertThat(secret(SECRET).getMetadata().getOwnerReferences())
+                .extracting(OwnerReference::getKind)
+                .containsExactly("MetaStoreTenant");
+
+        clock.now = clock.now.plus(Duration.ofDays(59));
+        ask("");
+        assertThat(text(SECRET, "tls.crt")).isEqualTo(first);
+        clock.now = clock.now.plus(Duration.ofDays(2));
+        ask("");
+        assertThat(text(SECRET, "tls.crt")).isNotEqualTo(first);
+        assertThat(tenants.changes).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "tls: {} | 7 | NotAllowed",
+                "tenants: {namespaces: ['*']} | 7 | NoTls",
+                ALLOWING + " | 6 | UpgradeNotFinished",
+                ALLOWING + ", paused: true | 7 | Paused",
+                ALLOWING + ", standby: {from: 'https://a:1'} | 7 | Standby"
+            })
+    void a_cluster_that_cannot_have_the_tenant_is_left_alone(
+            String fields, int level, String reason) {
+        publish(fields, level);
+
+        ask("");
+
+        assertThat(reason("Ready")).isEqualTo(reason);
+        assertThat(tenants.register).isEmpty();
+        assertThat(secret(SECRET)).isNull();
+        assertThat(client.v1().events().inNamespace("shop").list().getItems()).hasSize(1);
+    }
+
+    @Test
+    void limits_are_changed_and_return_to_their_defaults() {
+        ask("quota: 1Gi, limits: {retention: 2d, writeBytesPerSecond: 1Mi, watchers: 5}");
+        assertThat(limits())
+                .isEqualTo(
+                        TenantLimit.defaults().toBuilder()
+                                .setQuotaBytes(1 << 30)
+                                .setRetentionSeconds(172_800)
+                                .setWriteBytesPerSecond(1 << 20)
+                                .setWatchers(5)
+                                .build());
+        assertThat(tenant.getStatus().quota()).isEqualTo("1Gi");
+
+        ask("");
+        assertThat(limits()).isEqualTo(TenantLimit.defaults());
+    }
+
+    @Test
+    void each_limit_of_the_server_has_a_field() {
+        var fields =
+                Stream.of(TenantSpec.Limits.class.getRecordComponents())
+                        .map(
+                                field ->
+                                        field.getName()
+                                                + ": "
+                                                + (field.getName().equals("retention")
+                                                        ? "3s"
+                                                        : "3"));
+
+        ask("quota: '3', limits: {%s}".formatted(fields.collect(Collectors.joining(", "))));
+
+        assertThat(TenantLimit.values()).allMatch(limit -> limit.of(limits()) == 3);
+    }
+
+    @Test
+    void ready_tells_whether_the_secret_works_and_not_whether_a_change_was_refused() {
+        ask("");
+        tenants.refusal =
+                Status.FAILED_PRECONDITION.withDescription("quota: the other tenants have 2 GiB");
+
+        ask("quota: 1Ti");
+        assertThat(reason("Applied")).isEqualTo("QuotaDoesNotFit");
+        assertThat(reason("Ready")).isEqualTo("SecretWorks");
+
+        tenants.reads = Status.UNAVAILABLE;
+        ask("");
+        assertThat(reason("Applied")).isEqualTo("Applied");
+        assertThat(reason("Ready")).isEqualTo("Failed");
+
+        client.pods().inNamespace("team").withName("demo-0").delete();
+        ask("");
+        assertThat(reason("Ready")).isEqualTo("ClusterUnavailable");
+    }
+
+    @Test
+    void a_given_authority_issues_nothing_until_the_cluster_has_accepted_it() {
+        String fields = "authority: {secretName: mine}";
+        ask(fields);
+        assertThat(reason("Ready")).isEqualTo("BadAuthority");
+
+        Issued own = Authority.create("mine", clock).own();
+        client.resource(
+                        TlsSecrets.of(
+                                StandIns.of(tenant, null),
+                                "mine",
+                                "",
+                                own.certificate(),
+                                own.key()))
+                .create();
+        tenants.refusal =
+                Status.ALREADY_EXISTS.withDescription(
+                        "authorities: the tenant bank.main has the same one");
+        ask(fields);
+        assertThat(tenant.getStatus().toString()).contains("BadAuthority").doesNotContain("bank");
+        assertThat(secret(SECRET)).isNull();
+
+        tenants.refusal = Status.OK;
+        ask(fields);
+        assertThat(authorities()).containsExactly(own.certificate());
+        assertThat(text(SECRET, "ca.crt")).startsWith(own.certificate());
+    }
+
+    @Test
+    void the_agent_of_a_backup_has_only_what_belongs_to_the_tenant() {
+        ask("backup: {s3: {bucket: saved}, continuous: {}}");
+
+        var agent =
+                client.apps()
+                        .deployments()
+                        .inNamespace("shop")
+                        .withName("acme.tenant-backup-agent");
+        PodSpec pod = agent.get().getSpec().getTemplate().getSpec();
+        assertThat(pod.getContainers().get(0).getArgs())
+                .contains(
+                        "s3://saved/shop.acme-continuous",
+                        "--endpoints=https://demo-client.team.svc:2379");
+        assertThat(pod.getVolumes())
+                .filteredOn(volume -> volume.getSecret() != null)
+                .extracting(volume -> volume.getSecret().getSecretName())
+                .containsExactly(SECRET);
+        assertThat(pod.getServiceAccountName()).isNull();
+        assertThat(reason("BackupCurrent")).isEqualTo("NoAgent");
+
+        ask("");
+        assertThat(agent.get()).isNull();
+    }
+
+    @Test
+    void a_namespace_that_is_taken_off_the_list_loses_its_access_but_not_its_data() {
+        ask("whenDeleted: Delete");
+        publish("tls: {}", TenantsSpec.LEVEL);
+
+        ask("whenDeleted: Delete");
+        assertThat(authorities()).isEmpty();
+        assertThat(isDeleted()).isTrue();
+        assertThat(tenants.register).containsKey(NAME);
+    }
+
+    @Test
+    void a_deletion_waits_until_the_access_has_ended() {
+        ask("");
+
+        tenants.refusal = Status.UNAVAILABLE;
+        assertThat(isDeleted()).isFalse();
+        tenants.refusal = Status.OK;
+        assertThat(isDeleted()).isTrue();
+        assertThat(authorities()).isEmpty();
+    }
+
+    @Test
+    void a_resource_that_was_never_allowed_does_not_touch_the_tenant_with_its_name() {
+        ask("");
+        tenant.setStatus(null);
+        publish("tls: {}", TenantsSpec.LEVEL);
+
+        ask("whenDeleted: Delete");
+
+        assertThat(isDeleted()).isTrue();
+        assertThat(authorities()).hasSize(1);
+    }
+
+    private void publish(String fields, int level) {
+        specify("{replicas: 1, pod: {serviceAccountName: admin}, %s}".formatted(fields));
+        cluster.setStatus(Serialization.unmarshal("level: " + level, ClusterStatus.class));
+        client.resource(cluster).delete();
+        client.resource(cluster).create();
+    }
+
+    /** Reconciles until nothing changes. */
+    private void ask(String fields) {
+        tenant.setSpec(
+                Serialization.unmarshal(
+                        "---\n{cluster: {name: demo, namespace: team}, %s}".formatted(fields),
+                        TenantSpec.class));
+        for (int round = 0; round < 3; round++) {
+            reconciler()
+                    .reconcile(tenant, context())
+                    .getResource()
+                    .map(MetaStoreTenant::getStatus)
+                    .ifPresent(tenant::setStatus);
+        }
+    }
+
+    private boolean isDeleted() {
+        return reconciler()
+                .cleanup(client.resource(tenant).serverSideApply(), context())
+                .isRemoveFinalizer();
+    }
+
+    private TenantReconciler reconciler() {
+        return tenantReconciler(new TenantKeeper(client, new MemberConnections(client), tenants));
+    }
+
+    private String reason(String type) {
+        return Conditions.find(tenant.getStatus().conditions(), type).orElseThrow().getReason();
+    }
+
+    private TenantLimits limits() {
+        return tenants.register.get(NAME).getSettings().getLimits();
+    }
+
+    private List<String> authorities() {
+        return tenants.register.get(NAME).getSettings().getAuthorities().getValuesList();
+    }
+
+    private Secret ofCluster(String name) {
+        return client.secrets().inNamespace("team").withName(name).get();
+    }
+
+    private Secret secret(String name) {
+        return client.secrets().inNamespace("shop").withName(name).get();
+    }
+
+    private String text(String name, String entry) {
+        return TlsSecrets.text(secret(name), entry);
+    }
+}
