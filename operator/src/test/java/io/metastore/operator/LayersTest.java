@@ -62,5 +62,18 @@ final class LayersTest {
     static final ArchRule packages_are_free_of_cycles =
             slices().matching("io.metastore.operator.(*)..").should().beFreeOfCycles();
 
+    @ArchTest
+    static final ArchRule reconcilers_are_free_of_cycles =
+            slices().matching("io.metastore.operator.reconcile.(*)..").should().beFreeOfCycles();
+
+    @ArchTest
+    static final ArchRule what_reconcilers_share_knows_none_of_them =
+            noClasses()
+                    .that()
+                    .resideInAPackage("..operator.reconcile")
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAPackage("..operator.reconcile.*..");
+
     private LayersTest() {}
 }

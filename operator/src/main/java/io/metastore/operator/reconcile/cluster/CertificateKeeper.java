@@ -15,7 +15,6 @@ import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.Pools;
 import io.metastore.operator.manifest.TenantAddress;
 import io.metastore.operator.manifest.TlsSecrets;
-import io.metastore.operator.reconcile.tenant.TenantObstacle;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -138,30 +137,9 @@ public class CertificateKeeper {
         return new Authority(issued(present), clock);
     }
 
-    /**
-     * The authority of a tenant's clients.
-     *
-     * @param given the secret that has it; null for one of the operator
-     */
-    public Authority authorityOfTenant(MetaStoreCluster standIn, @Nullable String given) {
-        if (given == null) {
-            return authority(standIn);
-        }
-        Secret secret =
-                client.secrets()
-                        .inNamespace(standIn.getMetadata().getNamespace())
-                        .withName(given)
-                        .get();
-        if (secret == null) {
-            throw new TenantObstacle("BadAuthority", "spec.authority: there is no secret " + given);
-        }
-        return Authority.given(issued(secret), clock)
-                .orElseThrow(
-                        () ->
-                                new TenantObstacle(
-                                        "BadAuthority",
-                                        "spec.authority: the secret %s needs the certificate of a CA in tls.crt, and its RSA or ECDSA key in tls.key"
-                                                .formatted(given)));
+    /** Empty if the secret lacks the certificate of a CA, or its key. */
+    public Optional<Authority> authorityIn(Secret given) {
+        return Authority.given(issued(given), clock);
     }
 
     /** Of the cluster, the secret gets only what is public: its authority and its address. */
@@ -188,15 +166,19 @@ public class CertificateKeeper {
      * @throws IllegalStateException if there is no such secret
      */
     public Secret root(Names names) {
-        Secret secret =
-                client.secrets().inNamespace(names.namespace()).withName(names.rootSecret()).get();
-        if (secret == null) {
-            throw new IllegalStateException("secret %s is missing".formatted(names.rootSecret()));
-        }
-        return secret;
+        return find(names.namespace(), names.rootSecret())
+                .orElseThrow(
+                        () ->
+                                new IllegalStateException(
+                                        "secret %s is missing".formatted(names.rootSecret())));
     }
 
-    private Authority authority(MetaStoreCluster cluster) {
+    public Optional<Secret> find(String namespace, String name) {
+        return Optional.ofNullable(client.secrets().inNamespace(namespace).withName(name).get());
+    }
+
+    /** That of a cluster, or of the stand-in for a tenant. It is created at first use. */
+    public Authority authority(MetaStoreCluster cluster) {
         Names names = Names.of(cluster);
         Secret present = secret(cluster, names.authoritySecret());
         if (present != null) {

@@ -4,8 +4,12 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MemberStatus;
 import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.UpgradeFinish;
+import io.metastore.operator.manifest.OwnClients;
 import io.metastore.operator.member.MemberEntry;
 import io.metastore.operator.member.MemberReport;
+import io.metastore.operator.plan.Decision;
+import io.metastore.operator.plan.ImageVerdict;
 import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.reconcile.Conditions;
@@ -42,12 +46,27 @@ public class StatusFactory {
         List<MemberStatus> members = members(observation);
         Optional<Levels> levels = observation.levels();
         List<Condition> all =
-                new ArrayList<>(conditions.of(outcome, observation.entries().isPresent()));
-        around.separation().map(conditions::of).ifPresent(all::add);
-        all.add(conditions.of(observation.image().verdict()));
-        levels.ifPresent(
-                known -> all.add(conditions.of(known, cluster.getSpec().finishOrDefault())));
-        backups.continuous().map(conditions::of).ifPresent(all::add);
+                new ArrayList<>(of(outcome, observation.entries().isPresent(), conditions));
+        around.separation()
+                .map(
+                        own ->
+                                conditions.of(
+                                        OwnClients.CONDITION,
+                                        own.status(),
+                                        own.reason(),
+                                        own.message()))
+                .ifPresent(all::add);
+        all.add(of(observation.image().verdict(), conditions));
+        UpgradeFinish finish = cluster.getSpec().finishOrDefault();
+        levels.map(
+                        known ->
+                                conditions.of(
+                                        Levels.CONDITION,
+                                        known.isFinished(),
+                                        known.reason(),
+                                        known.message(finish)))
+                .ifPresent(all::add);
+        backups.continuous().ifPresent(backup -> all.add(conditions.of(backup.finding())));
         backups.verified().ifPresent(verdict -> all.add(conditions.of(verdict.finding())));
         around.site().findings().stream().map(conditions::of).forEach(all::add);
         return new ClusterStatus(
@@ -75,6 +94,39 @@ public class StatusFactory {
                 around.site().standby().orElse(null),
                 members.isEmpty() && before != null ? silent(before) : members,
                 all);
+    }
+
+    static List<Condition> of(Outcome outcome, boolean quorum, Conditions conditions) {
+        boolean corrupt = outcome.reason().equals(Decision.Reason.Corrupt.name());
+        boolean available = quorum && !corrupt;
+        String fine =
+                outcome.isSettled() ? outcome.text() : "a majority of the members is available";
+        return List.of(
+                conditions.of(
+                        Conditions.AVAILABLE,
+                        available,
+                        available ? "QuorumServes" : corrupt ? outcome.reason() : "NoQuorum",
+                        available ? fine : outcome.text()),
+                conditions.of(
+                        Conditions.PROGRESSING,
+                        outcome.progresses(),
+                        outcome.reason(),
+                        outcome.text()),
+                conditions.of(
+                        Conditions.DEGRADED,
+                        outcome.isDegraded(),
+                        outcome.isDegraded() ? outcome.reason() : "AsWanted",
+                        outcome.isDegraded() ? outcome.text() : ""));
+    }
+
+    private static Condition of(ImageVerdict image, Conditions conditions) {
+        String status =
+                switch (image.stage()) {
+                    case Accepted -> "True";
+                    case Checking -> "Unknown";
+                    case Rejected -> "False";
+                };
+        return conditions.of(ImageChoice.CONDITION, status, image.stage().name(), image.text());
     }
 
     /** Without a quorum, the status keeps the last known members. */

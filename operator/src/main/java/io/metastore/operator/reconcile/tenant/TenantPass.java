@@ -1,5 +1,6 @@
 package io.metastore.operator.reconcile.tenant;
 
+import io.fabric8.kubernetes.api.model.Secret;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.api.tenant.TenantPlace;
@@ -188,7 +189,7 @@ public final class TenantPass {
                 Optional.ofNullable(tenant.getSpec().authority())
                         .map(TenantSpec.Authority::secretName)
                         .orElse(null);
-        Authority authority = certificates.authorityOfTenant(standIn, given);
+        Authority authority = given == null ? certificates.authority(standIn) : authorityIn(given);
         // Only then may it issue anything: the cluster refuses its own authority, whose root is the
         // administrator.
         Link admitted = keeper.admit(found, authority, limits, address);
@@ -200,6 +201,25 @@ public final class TenantPass {
             attempt(() -> extras.startAgent(standIn, address));
         }
         keepDataStore(given, address);
+    }
+
+    private Authority authorityIn(String given) {
+        Secret secret =
+                certificates
+                        .find(tenant.getMetadata().getNamespace(), given)
+                        .orElseThrow(
+                                () ->
+                                        new TenantObstacle(
+                                                "BadAuthority",
+                                                "spec.authority: there is no secret " + given));
+        return certificates
+                .authorityIn(secret)
+                .orElseThrow(
+                        () ->
+                                new TenantObstacle(
+                                        "BadAuthority",
+                                        "spec.authority: the secret %s needs the certificate of a CA in tls.crt, and its RSA or ECDSA key in tls.key"
+                                                .formatted(given)));
     }
 
     private MetaStoreCluster allowedCluster() {

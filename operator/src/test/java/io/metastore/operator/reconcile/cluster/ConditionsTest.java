@@ -20,8 +20,8 @@ final class ConditionsTest {
 
     private static List<Condition> at(
             Instant now, List<Condition> before, Decision decision, boolean available) {
-        return new Conditions(Clock.fixed(now, ZoneOffset.UTC), before, 4L)
-                .of(new Outcome(decision, Optional.empty()), available);
+        var conditions = new Conditions(Clock.fixed(now, ZoneOffset.UTC), before, 4L);
+        return StatusFactory.of(new Outcome(decision, Optional.empty()), available, conditions);
     }
 
     @Test
