@@ -1527,6 +1527,18 @@ spec:
               targetLevel:
                 description: "Level that finishing the upgrade would reach."
                 type: "integer"
+              tenants:
+                description: "Numbers of tenants. They stay when members are unreachable."
+                properties:
+                  awaitingData:
+                    description: "Those that serve nobody until they are restored."
+                    type: "integer"
+                  standbys:
+                    description: "Those that are standbys, and reject writes."
+                    type: "integer"
+                  total:
+                    type: "integer"
+                type: "object"
               upgradedSince:
                 description: "When all members were first healthy with the program\
                   \ of the unfinished upgrade."

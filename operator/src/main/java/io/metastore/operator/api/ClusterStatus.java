@@ -36,11 +36,21 @@ public record ClusterStatus(
         @JsonPropertyDescription("The continuous backup.") @Nullable ContinuousStatus backup,
         @JsonPropertyDescription("The mode and the lag, if the cluster is or is to be a standby.")
                 @Nullable StandbyStatus standby,
+        @JsonPropertyDescription("Numbers of tenants. They stay when members are unreachable.")
+                @Nullable TenantNumbers tenants,
         @Nullable List<MemberStatus> members,
         @Nullable List<Condition> conditions) {
     /** Whether the cluster is neither a standby nor about to become one. */
     public boolean takesWrites() {
         return standby == null || standby.mode() == Mode.Primary;
+    }
+
+    /** Whether the cluster or one of its tenants has something to promote. */
+    public boolean hasStandbys() {
+        Mode mode = standby == null ? null : standby.mode();
+        return mode == Mode.Standby
+                || mode == Mode.Loading
+                || (tenants != null && tenants.standbys() > 0);
     }
 
     /** Has only what is remembered of a continuous backup. */
@@ -61,6 +71,7 @@ public record ClusterStatus(
                 null,
                 null,
                 backup,
+                null,
                 null,
                 null,
                 conditions);

@@ -11,6 +11,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.RSAKey;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Clock;
@@ -43,6 +44,7 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.io.pem.PemObject;
 
 /** Issues the certificates of one cluster. */
 public final class Authority {
@@ -88,7 +90,8 @@ public final class Authority {
                                     Extension.basicConstraints, true, new BasicConstraints(true))
                             .addExtension(
                                     Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
-            return new Authority(signed(builder, keys.getPrivate(), keys.getPrivate()), clock);
+            return new Authority(signed(builder, keys.getPrivate(), keys.getPrivate()), clock)
+                    .withKeyForKamaji();
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
             throw new IllegalStateException("the authority cannot be created", e);
         }
@@ -147,6 +150,30 @@ public final class Authority {
             return Optional.of(new Authority(new Issued(certificate, own.key()), clock));
         } catch (GeneralSecurityException | OperatorCreationException | IOException e) {
             throw new IllegalStateException("the authority cannot be renewed", e);
+        }
+    }
+
+    /**
+     * The same authority with its key as "EC PRIVATE KEY", because most versions of Kamaji cannot
+     * read PKCS#8.
+     */
+    public Authority withKeyForKamaji() {
+        try {
+            if (!(ownKey() instanceof ECPrivateKey key)) {
+                return this;
+            }
+            // Java leaves the curve out of the inner structure, and Go needs it there.
+            var curve =
+                    PrivateKeyInfo.getInstance(key.getEncoded())
+                            .getPrivateKeyAlgorithm()
+                            .getParameters();
+            var plain =
+                    new org.bouncycastle.asn1.sec.ECPrivateKey(
+                            key.getParams().getOrder().bitLength(), key.getS(), curve);
+            String text = pem(new PemObject("EC PRIVATE KEY", plain.getEncoded()));
+            return new Authority(new Issued(own.certificate(), text), clock);
+        } catch (IOException e) {
+            throw new IllegalStateException("the key of the authority cannot be read", e);
         }
     }
 

@@ -12,7 +12,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 /**
  * A certificate with its private key, both in PEM format.
  *
- * @param key in PKCS#8, without a password
+ * @param key without a password
  */
 public record Issued(String certificate, String key) {
     /**

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.Promotion;
 import io.metastore.operator.api.StandbyBackup;
@@ -88,6 +89,15 @@ public final class Standbys {
         return cluster.getSpec().tenants() != null && level != null && level >= TenantsSpec.LEVEL;
     }
 
+    /** The program must know the flag, but the upgrade to its level need not be finished. */
+    private static boolean promotesTenants(MetaStoreCluster cluster) {
+        ClusterStatus status = cluster.getStatus();
+        return status != null
+                && (status.tenants() != null || followsTenants(cluster))
+                && Objects.requireNonNullElse(status.targetLevel(), 0)
+                        >= TenantsSpec.RECOVERY_LEVEL;
+    }
+
     /**
      * The job that carries out {@code promote}. A forced promotion needs nothing of the primary.
      *
@@ -106,6 +116,9 @@ public final class Standbys {
                                 "--yes",
                                 Agents.WORK_DIRECTORY)
                         : command(names, "promote", "--from=" + spec.from(), "--accept-data-loss");
+        if (promotesTenants(cluster)) {
+            args = BackupAccess.joined(args, List.of("--all-tenants"));
+        }
         BackupAccess access =
                 BackupAccess.NONE
                         .asRoot(names)

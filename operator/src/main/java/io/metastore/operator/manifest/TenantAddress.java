@@ -29,13 +29,15 @@ public record TenantAddress(String namespace, String service, boolean own) {
 
     /** Unique among all namespaces. With a prefix, it fits into 63 characters. */
     static String label(MetaStoreTenant tenant) {
+        return tenant.getMetadata().getName() + "-" + digest(tenant);
+    }
+
+    static String digest(MetaStoreTenant tenant) {
         try {
             byte[] digest =
                     MessageDigest.getInstance("SHA-256")
                             .digest(tenant.nameInCluster().getBytes(StandardCharsets.UTF_8));
-            return tenant.getMetadata().getName()
-                    + "-"
-                    + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
+            return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }

@@ -48,14 +48,8 @@ public final class GrpcTenantCalls implements TenantCalls {
     }
 
     @Override
-    public TenantInfo add(
-            MemberAddress address, String name, TenantSettings settings, boolean overcommit) {
-        var request =
-                AddTenantRequest.newBuilder()
-                        .setName(name)
-                        .setSettings(settings)
-                        .setOvercommit(overcommit);
-        return call(address, TenantsGrpc.getAddTenantMethod(), request.build()).getTenant();
+    public TenantInfo add(MemberAddress address, AddTenantRequest request) {
+        return call(address, TenantsGrpc.getAddTenantMethod(), request).getTenant();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.metastore.operator.member;
 
+import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantSettings;
@@ -16,7 +17,7 @@ public interface TenantCalls {
     /** All tenants, without their loads and certificates. */
     ListTenantsResponse list(MemberAddress address);
 
-    TenantInfo add(MemberAddress address, String name, TenantSettings settings, boolean overcommit);
+    TenantInfo add(MemberAddress address, AddTenantRequest request);
 
     /** Changes the settings that are given. */
     TenantInfo set(MemberAddress address, String name, TenantSettings settings, boolean overcommit);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.metastore.operator.member.ClusterTls;
 import java.io.IOException;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.math.BigInteger;
 import java.security.KeyPair;
@@ -16,6 +17,8 @@ import java.util.Date;
 import java.util.List;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
+import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
@@ -23,6 +26,8 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemReader;
 import org.junit.jupiter.api.Test;
 
 final class AuthorityTest {
@@ -39,6 +44,21 @@ final class AuthorityTest {
         assertThat(member.parse().getSubjectAlternativeNames()).hasSize(1);
         assertThat(user.parse().getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.2");
         assertThat(user.parse().getSubjectX500Principal()).hasToString("CN=alice");
+    }
+
+    @Test
+    void the_key_names_its_curve_in_the_form_that_kamaji_reads() throws Exception {
+        Issued old = BareCertificates.authority("demo CA", NOW);
+        Authority converted = new Authority(old, NOW).withKeyForKamaji();
+
+        for (Issued own : List.of(authority.own(), converted.own())) {
+            PemObject key = new PemReader(new StringReader(own.key())).readPemObject();
+            assertThat(key.getType()).isEqualTo("EC PRIVATE KEY");
+            assertThat(ECPrivateKey.getInstance(key.getContent()).getParametersObject())
+                    .isEqualTo(SECObjectIdentifiers.secp256r1);
+        }
+        verify(converted.issue("alice", List.of()), old);
+        assertThat(converted.withKeyForKamaji().own()).isEqualTo(converted.own());
     }
 
     @Test

@@ -51,7 +51,7 @@ final class TwoTenants {
         create(
                 "blue",
                 "backup: {claimName: backups, continuous: {interval: 1s, verify: {enabled: false}}}");
-        await("red", "Ready", "NotAllowed");
+        await("red", "Ready", "ClusterMissing");
         assertThat(
                         patch(
                                 "red",

@@ -4,6 +4,8 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.metastore.operator.api.Issuer;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.TlsSpec;
@@ -32,6 +34,15 @@ import org.jspecify.annotations.Nullable;
 public class CertificateKeeper {
     /** Time between two looks at the same specification. */
     private static final Duration PAUSE = Duration.ofMinutes(10);
+
+    /**
+     * On the secret of an authority that has no owner, and that the next cluster of its name takes.
+     */
+    private static final String RETAINED = "metastore.io/retained";
+
+    private static final String RETAIN =
+            "{\"metadata\":{\"ownerReferences\":[],\"annotations\":{\"%s\":\"true\"}}}"
+                    .formatted(RETAINED);
 
     private final KubernetesClient client;
     private final Clock clock;
@@ -137,6 +148,20 @@ public class CertificateKeeper {
         return new Authority(issued(present), clock);
     }
 
+    /**
+     * The clients of tenants outlive the cluster, and must trust the one that a restore puts in its
+     * place.
+     */
+    public void retainAuthority(MetaStoreCluster cluster) {
+        Names names = Names.of(cluster);
+        find(names.namespace(), names.authoritySecret())
+                .filter(secret -> secret.hasOwnerReferenceFor(cluster))
+                .ifPresent(
+                        secret ->
+                                client.resource(secret)
+                                        .patch(PatchContext.of(PatchType.JSON_MERGE), RETAIN));
+    }
+
     /** Empty if the secret lacks the certificate of a CA, or its key. */
     public Optional<Authority> authorityIn(Secret given) {
         return Authority.given(issued(given), clock);
@@ -183,9 +208,11 @@ public class CertificateKeeper {
         Secret present = secret(cluster, names.authoritySecret());
         if (present != null) {
             Authority found = new Authority(issued(present), clock);
-            Optional<Authority> amended = found.withKeyIdentifier();
-            amended.ifPresent(a -> apply(manifest(cluster, names.authoritySecret(), a, a.own())));
-            return amended.orElse(found);
+            Authority amended = found.withKeyIdentifier().orElse(found).withKeyForKamaji();
+            if (!amended.own().equals(found.own())) {
+                apply(manifest(cluster, names.authoritySecret(), amended, amended.own()));
+            }
+            return amended;
         }
         Authority created = Authority.create(names.cluster() + " CA", clock);
         // Fails if there is one by now. Replacing an authority would lock everybody out.
@@ -219,6 +246,7 @@ public class CertificateKeeper {
                         .get();
         String uid = cluster.getMetadata().getUid();
         if (secret != null
+                && !secret.getMetadata().getAnnotations().containsKey(RETAINED)
                 && secret.getMetadata().getOwnerReferences().stream()
                         .noneMatch(owner -> owner.getUid().equals(uid))) {
             throw new IllegalStateException(

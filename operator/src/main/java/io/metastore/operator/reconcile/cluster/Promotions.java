@@ -54,10 +54,11 @@ final class Promotions {
 
     /**
      * @param report empty if the cluster has no leader
+     * @param standbys the number of tenants that are standbys
      */
-    Progress advance(MetaStoreCluster cluster, Optional<ModeReport> report) {
+    Progress advance(MetaStoreCluster cluster, Optional<ModeReport> report, int standbys) {
         Promotion wanted = wanted(cluster);
-        boolean primary = report.filter(known -> known.mode() == Mode.Primary).isPresent();
+        boolean primary = isPrimary(report) && standbys == 0;
         Names names = Names.of(cluster);
         Job job = job(names, names.promotionJob()).get();
         Job abort = job(names, names.abortJob()).get();
@@ -105,7 +106,7 @@ final class Promotions {
             return follow(job, wanted, handled, report);
         }
         if (handled != null) {
-            return new Progress(wanted, stale());
+            return new Progress(wanted, stale(report));
         }
         if (job != null || (abort != null && !inReserve) || report.isEmpty()) {
             return new Progress(
@@ -124,6 +125,10 @@ final class Promotions {
         return new Progress(null, running(names.promotionJob(), ""));
     }
 
+    private static boolean isPrimary(Optional<ModeReport> report) {
+        return report.filter(known -> known.mode() == Mode.Primary).isPresent();
+    }
+
     private static @Nullable Promotion wanted(MetaStoreCluster cluster) {
         return Optional.ofNullable(cluster.getSpec().standby())
                 .map(StandbySpec::promote)
@@ -135,17 +140,20 @@ final class Promotions {
         Promotion wanted = wanted(cluster);
         boolean open =
                 Optional.ofNullable(cluster.getStatus())
+                        .filter(ClusterStatus::hasStandbys)
                         .map(ClusterStatus::standby)
-                        .filter(
-                                before ->
-                                        before.mode() == Mode.Standby
-                                                || before.mode() == Mode.Loading)
                         .filter(before -> before.handled() != wanted)
                         .isPresent();
         return open ? null : wanted;
     }
 
-    private static Finding stale() {
+    private static Finding stale(Optional<ModeReport> report) {
+        if (isPrimary(report)) {
+            return Finding.fails(
+                    CONDITION,
+                    "TenantsLeftOut",
+                    "tenants are still standbys; a program below level 8 promotes none. " + AGAIN);
+        }
         return Finding.fails(
                 CONDITION,
                 "PromotionIgnored",
@@ -161,7 +169,9 @@ final class Promotions {
             case COMPLETE ->
                     new Progress(
                             wanted,
-                            handled == null || report.isEmpty() ? running(name, "") : stale());
+                            handled == null || report.isEmpty()
+                                    ? running(name, "")
+                                    : stale(report));
             case FAILED ->
                     new Progress(
                             wanted,

@@ -6,16 +6,19 @@ import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.Mode;
 import io.metastore.operator.api.StandbyStatus;
+import io.metastore.operator.api.TenantNumbers;
 import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.Standbys;
 import io.metastore.operator.member.MemberCalls;
 import io.metastore.operator.member.ModeReport;
+import io.metastore.operator.member.TenantCalls;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.JobTroubles;
 import io.metastore.operator.reconcile.backup.AgentObserver;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps what lets a cluster survive the loss of a site. These are no steps of the planner, because
@@ -25,11 +28,13 @@ import java.util.Optional;
 public class SiteKeeper {
     private final KubernetesClient client;
     private final MemberCalls calls;
+    private final TenantModes modes;
     private final Promotions promotions;
     private final LeaderZones zones;
     private final JobTroubles troubles;
 
-    SiteKeeper(KubernetesClient client, MemberCalls calls, Images images) {
+    SiteKeeper(KubernetesClient client, MemberCalls calls, TenantCalls tenants, Images images) {
+        this.modes = new TenantModes(tenants);
         this.client = client;
         this.calls = calls;
         this.promotions = new Promotions(client, images);
@@ -38,14 +43,20 @@ public class SiteKeeper {
     }
 
     SiteState keep(MetaStoreCluster cluster, Observation observation) {
-        SiteState state = standby(cluster, observation).with(Repairs.of(cluster, observation));
+        TenantNumbers tenants = modes.count(cluster, observation);
+        SiteState state =
+                standby(cluster, observation, tenants).with(Repairs.of(cluster, observation));
+        if (tenants != null) {
+            state = state.with(TenantModes.finding(tenants, state.isPrimary()));
+        }
         return zones.keep(cluster, observation).map(state::with).orElse(state);
     }
 
     /**
      * Every cluster is asked, because a switch makes the old primary a standby without its spec.
      */
-    private SiteState standby(MetaStoreCluster cluster, Observation observation) {
+    private SiteState standby(
+            MetaStoreCluster cluster, Observation observation, @Nullable TenantNumbers tenants) {
         Optional<ModeReport> report =
                 observation
                         .leader()
@@ -58,11 +69,12 @@ public class SiteKeeper {
         boolean shown =
                 cluster.getSpec().standby() != null || mode == Mode.Loading || mode == Mode.Standby;
         if (!shown && before.isEmpty()) {
-            return new SiteState(Optional.empty(), List.of());
+            return new SiteState(Optional.empty(), tenants, List.of());
         }
-        Promotions.Progress progress = promote(cluster, report);
+        Promotions.Progress progress =
+                promote(cluster, report, tenants == null ? 0 : tenants.standbys());
         if (!shown) {
-            return new SiteState(Optional.empty(), List.of());
+            return new SiteState(Optional.empty(), tenants, List.of());
         }
         Finding following =
                 report.map(
@@ -92,13 +104,14 @@ public class SiteKeeper {
                         behind.map(known -> known.lagMillis() / 1000.0).orElse(null),
                         behind.map(ModeReport::lagRevisions).orElse(null),
                         progress.handled());
-        var state = new SiteState(Optional.of(status), List.of(following));
+        var state = new SiteState(Optional.of(status), tenants, List.of(following));
         return progress.finding().map(state::with).orElse(state);
     }
 
-    private Promotions.Progress promote(MetaStoreCluster cluster, Optional<ModeReport> report) {
+    private Promotions.Progress promote(
+            MetaStoreCluster cluster, Optional<ModeReport> report, int standbys) {
         try {
-            return promotions.advance(cluster, report);
+            return promotions.advance(cluster, report, standbys);
         } catch (KubernetesClientException e) {
             return new Promotions.Progress(
                     Promotions.handled(cluster),

@@ -2,17 +2,20 @@ package io.metastore.operator.reconcile.cluster;
 
 import io.metastore.operator.api.Mode;
 import io.metastore.operator.api.StandbyStatus;
+import io.metastore.operator.api.TenantNumbers;
 import io.metastore.operator.reconcile.Finding;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What the status says about the standby, the zone of the leader and repairs.
+ * What the status says about the standby, the tenants, the zone of the leader and repairs.
  *
  * @param standby empty for a primary without {@code spec.standby}
  */
-record SiteState(Optional<StandbyStatus> standby, List<Finding> findings) {
+record SiteState(
+        Optional<StandbyStatus> standby, @Nullable TenantNumbers tenants, List<Finding> findings) {
     /** Whether the cluster is not a standby, and not about to become one. */
     boolean isPrimary() {
         return standby.map(status -> status.mode() == Mode.Primary).orElse(true);
@@ -33,6 +36,7 @@ record SiteState(Optional<StandbyStatus> standby, List<Finding> findings) {
     }
 
     SiteState with(Finding other) {
-        return new SiteState(standby, Stream.concat(findings.stream(), Stream.of(other)).toList());
+        return new SiteState(
+                standby, tenants, Stream.concat(findings.stream(), Stream.of(other)).toList());
     }
 }

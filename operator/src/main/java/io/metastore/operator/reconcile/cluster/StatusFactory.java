@@ -92,6 +92,7 @@ public class StatusFactory {
                 backups.last().orElse(null),
                 backups.status().orElse(null),
                 around.site().standby().orElse(null),
+                around.site().tenants(),
                 members.isEmpty() && before != null ? silent(before) : members,
                 all);
     }

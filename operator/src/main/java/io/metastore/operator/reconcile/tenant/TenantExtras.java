@@ -1,8 +1,12 @@
 package io.metastore.operator.reconcile.tenant;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.MetaStoreTenant;
 import io.metastore.operator.manifest.BackupAgents;
@@ -16,18 +20,27 @@ import io.metastore.operator.reconcile.backup.BackupVerifier;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.HttpURLConnection;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What a tenant can have besides its secret: a continuous backup, and a DataStore for Kamaji. */
 @ApplicationScoped
 public class TenantExtras {
+    /** The deletion of a namespace reaches its tenants at most this long after its secrets. */
+    private static final Duration NAMESPACE_LAG_MAX = Duration.ofMinutes(1);
+
     private final KubernetesClient client;
+    private final Clock clock;
     private final Images images;
     private final AgentObserver agents;
     private final BackupVerifier verifier;
 
     public TenantExtras(KubernetesClient client, Images images, Clock clock) {
         this.client = client;
+        this.clock = clock;
         this.images = images;
         this.agents = new AgentObserver(client, clock);
         this.verifier = new BackupVerifier(client, images, clock);
@@ -57,7 +70,11 @@ public class TenantExtras {
                 verifier.keep(standIn, continuous.map(BackupState.Continuous::status)));
     }
 
-    void keep(DataStore wanted) {
+    /**
+     * Also makes its secrets outlast their namespace, because Kamaji needs them to delete a control
+     * plane.
+     */
+    void keepDataStore(MetaStoreTenant tenant, DataStore wanted) {
         String name = wanted.getMetadata().getName();
         DataStore present = client.resources(DataStore.class).withName(name).get();
         if (present != null
@@ -67,6 +84,11 @@ public class TenantExtras {
                     "Failed",
                     "the DataStore %s does not belong to this tenant; delete it".formatted(name));
         }
+        if (present != null) {
+            present.secrets().stream()
+                    .filter(secret -> !wanted.secrets().contains(secret))
+                    .forEach(secret -> hold(tenant, secret, false));
+        }
         try {
             apply(wanted);
         } catch (KubernetesClientException e) {
@@ -74,11 +96,66 @@ public class TenantExtras {
                     ? new TenantObstacle("KamajiMissing", "spec.kamaji needs Kamaji; install it")
                     : e;
         }
+        // The status has the name first, so that a deletion never misses a finalizer.
+        if (name.equals(tenant.statusOrNone().dataStore())) {
+            wanted.secrets().forEach(secret -> hold(tenant, secret, true));
+        }
     }
 
+    /**
+     * Deletes the one in the status, and lets its secrets go. Throws while a control plane uses it.
+     */
     void deleteDataStore(MetaStoreTenant tenant) {
-        if (tenant.statusOrNone().dataStore() != null) {
-            client.resources(DataStore.class).withName(tenant.nameInCluster()).delete();
+        String name = tenant.statusOrNone().dataStore();
+        if (name == null) {
+            return;
+        }
+        DataStore present = client.resources(DataStore.class).withName(name).get();
+        if (present != null && !present.users().isEmpty()) {
+            throw new TenantObstacle(
+                    "DataStoreInUse",
+                    "Kamaji uses the DataStore %s; delete the control planes %s first"
+                            .formatted(name, present.users()));
+        }
+        List<String> secrets = present == null ? DataStore.secretsOf(tenant) : present.secrets();
+        secrets.forEach(secret -> hold(tenant, secret, false));
+        client.resources(DataStore.class).withName(name).delete();
+    }
+
+    /**
+     * Sets or removes the tenant's finalizer. A secret that was deleted without the tenant is to be
+     * replaced.
+     */
+    private void hold(MetaStoreTenant tenant, String name, boolean wanted) {
+        Secret secret =
+                client.secrets()
+                        .inNamespace(tenant.getMetadata().getNamespace())
+                        .withName(name)
+                        .get();
+        if (secret == null) {
+            return;
+        }
+        String deleted = secret.getMetadata().getDeletionTimestamp();
+        boolean held =
+                wanted
+                        && (deleted == null
+                                || Instant.parse(deleted)
+                                        .plus(NAMESPACE_LAG_MAX)
+                                        .isAfter(clock.instant()));
+        String finalizer = "metastore.io/kamaji-" + tenant.getMetadata().getName();
+        if (held
+                ? deleted == null && secret.addFinalizer(finalizer)
+                : secret.removeFinalizer(finalizer)) {
+            var metadata =
+                    Map.of(
+                            "finalizers",
+                            secret.getFinalizers(),
+                            "resourceVersion",
+                            secret.getMetadata().getResourceVersion());
+            client.resource(secret)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            Serialization.asJson(Map.of("metadata", metadata)));
         }
     }
 

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.metastore.api.TenantFacts;
+import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLimits;
@@ -47,6 +48,9 @@ public class TenantKeeper {
                     .setHosts(Texts.getDefaultInstance())
                     .setOpen(false)
                     .build();
+
+    private static final String BEGIN_EMPTY =
+            "To begin empty, set spec.whenDeleted to Delete, delete this resource and create it again";
 
     /**
      * A member that responds, and what it has said.
@@ -168,8 +172,15 @@ public class TenantKeeper {
     /**
      * Adds the tenant, or adopts the one that has its name, for the clients of this authority
      * alone.
+     *
+     * @param hadData whether clients may have used it, so that they must not find it empty
      */
-    Link admit(Link link, Authority authority, TenantLimits limits, TenantAddress address) {
+    Link admit(
+            Link link,
+            Authority authority,
+            TenantLimits limits,
+            TenantAddress address,
+            boolean hadData) {
         var settings =
                 TenantSettings.newBuilder()
                         .setAuthorities(
@@ -178,12 +189,7 @@ public class TenantKeeper {
             settings.setHosts(Texts.newBuilder().addValues(address.host()));
         }
         if (link.info().isEmpty()) {
-            return link.with(
-                    calls.add(
-                            link.member(),
-                            link.name(),
-                            settings.setLimits(limits).build(),
-                            link.overcommits()));
+            return add(link, settings.setLimits(limits).build(), hadData);
         }
         TenantSettings has = link.info().get().getSettings();
         List<X509Certificate> present =
@@ -194,6 +200,25 @@ public class TenantKeeper {
                         && (!address.own() || has.getHosts().equals(settings.getHosts()))
                 ? link
                 : set(link, settings.build());
+    }
+
+    private Link add(Link link, TenantSettings settings, boolean hadData) {
+        int level =
+                Optional.ofNullable(link.cluster().getStatus()).map(ClusterStatus::level).orElse(0);
+        // An older member would ignore the request to wait, and serve an empty tenant.
+        if (hadData && level < TenantsSpec.RECOVERY_LEVEL) {
+            throw new TenantObstacle(
+                    "DataMissing",
+                    "the cluster has lost this tenant, and adds it again at level %d. Have its upgrade finished, or the cluster created from a backup. %s"
+                            .formatted(TenantsSpec.RECOVERY_LEVEL, BEGIN_EMPTY));
+        }
+        var request =
+                AddTenantRequest.newBuilder()
+                        .setName(link.name())
+                        .setSettings(settings)
+                        .setOvercommit(link.overcommits())
+                        .setAwaitsData(hadData);
+        return link.with(calls.add(link.member(), request.build()));
     }
 
     Link limit(Link link, TenantLimits limits) {
@@ -220,9 +245,10 @@ public class TenantKeeper {
             return;
         }
         TenantInfo info = link.info().get();
+        var access = info.getSettings().toBuilder().clearLimits().clearByHostOnly();
         if (tenant.getSpec().whenDeleted() == VolumePolicy.Delete && allows(cluster, tenant)) {
             calls.remove(link.member(), info);
-        } else if (!info.getSettings().toBuilder().clearLimits().build().equals(CLOSED)) {
+        } else if (!access.build().equals(CLOSED)) {
             set(link, CLOSED);
         }
     }
@@ -232,8 +258,18 @@ public class TenantKeeper {
         calls.remove(link.member(), link.info().orElseThrow());
     }
 
+    static void requireData(Link link) {
+        if (link.info().orElseThrow().getAwaitsData()) {
+            throw new TenantObstacle(
+                    "AwaitingData",
+                    "the cluster lacks the data of this tenant, which serves nobody until the administrator runs metastore tenant restore %s with a backup. %s"
+                            .formatted(link.name(), BEGIN_EMPTY));
+        }
+    }
+
     /** Uses the secret as a client does. */
     void check(Link link, Secret secret, TenantAddress address) {
+        requireData(link);
         TenantInfo info = link.info().orElseThrow();
         if (!TenantFacts.isPrimary(info)) {
             throw new TenantObstacle(

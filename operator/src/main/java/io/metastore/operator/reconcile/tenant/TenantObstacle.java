@@ -36,7 +36,7 @@ public final class TenantObstacle extends RuntimeException {
     /** The server begins a refusal with the name of its field. */
     private static TenantObstacle of(MemberCallException failure) {
         String text = String.valueOf(failure.status().getDescription());
-        if (text.startsWith("quota: the other tenants")) {
+        if (text.startsWith("quota: ") && text.contains("the other tenants")) {
             return new TenantObstacle(
                     "QuotaDoesNotFit",
                     "spec.quota is more than the cluster has left; choose less, or have its quota raised or tenants.overcommit set");
@@ -45,7 +45,8 @@ public final class TenantObstacle extends RuntimeException {
             return new TenantObstacle(
                     "BadAuthority",
                     failure.status().getCode() == Status.Code.ALREADY_EXISTS
-                            ? "spec.authority: another tenant has the same CA; give each its own"
+                                    || text.contains(" of the tenant ")
+                            ? "spec.authority: another tenant has the same CA, or one in its chain; give each its own"
                             : text.replaceFirst("authorities", "spec.authority"));
         }
         if (text.startsWith("quota: ") || text.startsWith("limits.")) {

@@ -153,6 +153,7 @@ public final class TenantPass {
         home = Objects.requireNonNullElse(home, progress.holder());
         provide(cluster, found);
         if (movingTo == null && !progress.holder().equals(tenant.clusterName())) {
+            TenantKeeper.requireData(Objects.requireNonNull(link));
             places.requireRoute(tenant, cluster, tenant.clusterName());
             announce(progress.holder(), tenant.clusterName());
         }
@@ -192,15 +193,16 @@ public final class TenantPass {
         Authority authority = given == null ? certificates.authority(standIn) : authorityIn(given);
         // Only then may it issue anything: the cluster refuses its own authority, whose root is the
         // administrator.
-        Link admitted = keeper.admit(found, authority, limits, address);
+        Link admitted = keeper.admit(found, authority, limits, address, secretName != null);
         link = admitted;
         certificates.keepRootOfTenant(standIn, authority, Names.of(cluster), address);
         secretName = Names.of(standIn).rootSecret();
+        attempt(() -> certificates.retainAuthority(cluster));
         attempt(() -> link = keeper.limit(admitted, limits));
         if (tenant.statusOrNone().quota() != null) {
             attempt(() -> extras.startAgent(standIn, address));
         }
-        keepDataStore(given, address);
+        keepDataStore(address);
     }
 
     private Authority authorityIn(String given) {
@@ -223,29 +225,13 @@ public final class TenantPass {
     }
 
     private MetaStoreCluster allowedCluster() {
-        String named = tenant.clusterNamespace() + "/" + progress.holder();
         MetaStoreCluster cluster =
-                keeper.cluster(tenant, progress.holder())
-                        .orElseThrow(
-                                () ->
-                                        new TenantObstacle(
-                                                "ClusterMissing",
-                                                "spec.cluster: there is no MetaStoreCluster "
-                                                        + named
-                                                        + (progress.holder()
-                                                                        .equals(
-                                                                                tenant
-                                                                                        .clusterName())
-                                                                ? ""
-                                                                : ", which had the data; bring it back, or create the tenant again")));
+                keeper.cluster(tenant, progress.holder()).orElseThrow(this::noCluster);
         if (!TenantKeeper.allows(cluster, tenant)) {
             if (name != null) {
                 keeper.end(cluster, tenant);
             }
-            throw new TenantObstacle(
-                    "NotAllowed",
-                    "the cluster %s does not list %s in spec.tenants.namespaces"
-                            .formatted(named, tenant.getMetadata().getNamespace()));
+            throw noCluster();
         }
         Optional<TenantObstacle> unfit = TenantKeeper.unfit(cluster);
         if (unfit.isPresent()) {
@@ -254,15 +240,33 @@ public final class TenantPass {
         return cluster;
     }
 
-    private void keepDataStore(@Nullable String givenAuthority, TenantAddress address) {
-        if (Boolean.TRUE.equals(tenant.getSpec().kamaji())) {
-            Names own = Names.of(standIn);
-            String authority = Objects.requireNonNullElse(givenAuthority, own.authoritySecret());
-            extras.keep(DataStore.of(tenant.nameInCluster(), own, authority, address));
-            dataStore = tenant.nameInCluster();
-        } else {
+    /**
+     * The same for a cluster that is missing and one that is closed, so that no namespace learns
+     * which exist.
+     */
+    private TenantObstacle noCluster() {
+        return new TenantObstacle(
+                "ClusterMissing",
+                "spec.cluster: there is no MetaStoreCluster %s/%s that lists %s in spec.tenants.namespaces%s"
+                        .formatted(
+                                tenant.clusterNamespace(),
+                                progress.holder(),
+                                tenant.getMetadata().getNamespace(),
+                                progress.holder().equals(tenant.clusterName())
+                                        ? ""
+                                        : ". It had the data; bring it back, or create the tenant again"));
+    }
+
+    private void keepDataStore(TenantAddress address) {
+        String wanted =
+                Boolean.TRUE.equals(tenant.getSpec().kamaji()) ? DataStore.nameOf(tenant) : null;
+        if (dataStore != null && !dataStore.equals(wanted)) {
             extras.deleteDataStore(tenant);
             dataStore = null;
+        }
+        if (wanted != null) {
+            extras.keepDataStore(tenant, DataStore.of(tenant, address));
+            dataStore = wanted;
         }
     }
 

@@ -120,6 +120,7 @@ public final class TenantReconciler
         boolean same =
                 Objects.equals(status.name(), before.name())
                         && Objects.equals(status.movingTo(), before.movingTo())
+                        && Objects.equals(status.dataStore(), before.dataStore())
                         && Objects.equals(status.quota(), before.quota());
         return control.rescheduleAfter(same ? pause : AFTER_CHANGE);
     }
@@ -160,13 +161,13 @@ public final class TenantReconciler
             }
             holder = progress.holder();
         }
+        tools.extras().deleteDataStore(tenant);
         if (tenant.statusOrNone().name() != null) {
             tools.keeper()
                     .cluster(tenant, holder)
                     .ifPresent(cluster -> tools.keeper().end(cluster, tenant));
             tools.places().deleteService(tenant);
         }
-        tools.extras().deleteDataStore(tenant);
         return true;
     }
 }

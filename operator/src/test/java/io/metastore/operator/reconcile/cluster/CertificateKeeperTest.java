@@ -156,7 +156,8 @@ final class CertificateKeeperTest extends ReconcilerFixture {
         String trusted = secretText("demo.root", TlsSecrets.AUTHORITY);
         assertThat(new Issued(trusted, "").parse().getExtensionValue("2.5.29.14")).isNotNull();
         assertThat(secretText("demo-ca", TlsSecrets.CERTIFICATE)).isEqualTo(trusted);
-        assertThat(secretText("demo-ca", TlsSecrets.KEY)).isEqualTo(bare.key());
+        assertThat(secretText("demo-ca", TlsSecrets.KEY))
+                .isEqualTo(new Authority(bare, clock).withKeyForKamaji().own().key());
     }
 
     private String secretText(String secret, String key) {

@@ -80,6 +80,7 @@ final class ClusterGaugesTest {
                 null,
                 null,
                 null,
+                null,
                 List.of(condition));
     }
 

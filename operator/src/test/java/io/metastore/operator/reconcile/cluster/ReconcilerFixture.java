@@ -23,6 +23,7 @@ import io.metastore.operator.reconcile.FakeApiServer;
 import io.metastore.operator.reconcile.MemberConnections;
 import io.metastore.operator.reconcile.PodReports;
 import io.metastore.operator.reconcile.backup.BackupScheduler;
+import io.metastore.operator.reconcile.tenant.FakeTenants;
 import io.metastore.operator.reconcile.tenant.TenantExtras;
 import io.metastore.operator.reconcile.tenant.TenantKeeper;
 import io.metastore.operator.reconcile.tenant.TenantMoves;
@@ -76,6 +77,7 @@ public abstract class ReconcilerFixture {
                     MetaStoreCluster.class);
     private final Names names = Names.of(cluster);
     protected final FakeMembers members = new FakeMembers(names);
+    protected final FakeTenants tenants = new FakeTenants();
     private FakeApiServer server;
     public KubernetesClient client;
     public SimpleMeterRegistry metrics;
@@ -105,7 +107,7 @@ public abstract class ReconcilerFixture {
                                 client, new MemberConnections(client), reports, images, clock),
                         new StepTaker(new KubernetesSteps(client, images, clock), members),
                         new BackupScheduler(client, images, clock),
-                        new SiteKeeper(client, members, images),
+                        new SiteKeeper(client, members, tenants, images),
                         new PodSettings(client, members, new Events(client, metrics, clock)),
                         new Reporter(
                                 new Journal(new Events(client, metrics, clock), metrics),

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobStatusBuilder;
+import io.metastore.api.tenant.TenantInfo;
 import io.metastore.operator.api.MetaStoreBackup;
 import io.metastore.operator.api.Mode;
 import io.metastore.operator.api.StandbyStatus;
+import io.metastore.operator.api.TenantNumbers;
+import io.metastore.operator.api.TenantsSpec;
 import io.metastore.operator.member.ModeReport;
 import io.metastore.operator.member.ModeReport.Stage;
 import java.util.List;
@@ -18,12 +21,16 @@ import org.junit.jupiter.api.Test;
 final class StandbyTest extends ReconcilerFixture {
     private static final String FROM = "http://primary:2379";
 
+    private String image = "metastore:1";
+
     private void is(Mode mode, Stage stage, long lagMillis) {
         members.mode = new ModeReport(mode, FROM, lagMillis, 7, stage, "");
     }
 
     private void promote(String how) {
-        specify("{replicas: 1, standby: {from: '%s', promote: %s}}".formatted(FROM, how));
+        specify(
+                "{replicas: 1, image: '%s', standby: {from: '%s', promote: %s}}"
+                        .formatted(image, FROM, how));
         twice();
     }
 
@@ -174,6 +181,68 @@ final class StandbyTest extends ReconcilerFixture {
         assertThat(jobs()).isEmpty();
         assertThat(cluster.getStatus().takesWrites()).isFalse();
         assertThat(conditionOf("Following").getReason()).isEqualTo("NoFollower");
+    }
+
+    private void hasTenant(String name, String mode, boolean awaitsData) {
+        tenants.register.put(
+                name,
+                TenantInfo.newBuilder()
+                        .setName(name)
+                        .setMode(mode)
+                        .setAwaitsData(awaitsData)
+                        .build());
+    }
+
+    private void followWithATenant(int level) {
+        members.level = TenantsSpec.LEVEL;
+        hasTenant("shop.acme", "standby", false);
+        image = "level:" + level;
+        follow();
+        twice();
+    }
+
+    @Test
+    void a_promotion_is_complete_only_with_all_tenants_and_can_be_repeated_for_the_rest() {
+        followWithATenant(8);
+        assertThat(conditionOf("TenantsWritable").getStatus()).isEqualTo("False");
+        assertThat(eventReasons()).doesNotContain("Standbys");
+        promote("Switch");
+        assertThat(command()).contains("--all-tenants");
+
+        is(Mode.Primary, Stage.Promoted, 0);
+        endJob("Failed");
+        assertThat(conditionOf("Promoted").getReason()).isEqualTo("PromotionFailed");
+        assertThat(cluster.getStatus().tenants()).isEqualTo(new TenantNumbers(1, 1, 0));
+
+        promote("null");
+        endJob("Complete");
+        promote("Switch");
+        assertThat(command()).startsWith("standby", "switch").doesNotContain("--abort");
+        hasTenant("shop.acme", "primary", false);
+        endJob("Complete");
+        assertThat(conditionOf("Promoted").getStatus()).isEqualTo("True");
+        assertThat(conditionOf("TenantsWritable").getStatus()).isEqualTo("True");
+    }
+
+    @Test
+    void tenants_that_an_old_program_leaves_out_are_reported() {
+        followWithATenant(7);
+        promote("Switch");
+        assertThat(command()).doesNotContain("--all-tenants");
+
+        is(Mode.Primary, Stage.Promoted, 0);
+        endJob("Complete");
+        assertThat(conditionOf("Promoted").getReason()).isEqualTo("TenantsLeftOut");
+    }
+
+    @Test
+    void tenants_that_wait_for_their_data_are_counted_apart() {
+        hasTenant("shop.lost", "loading", true);
+        hasTenant("shop.lost+restore", "loading", false);
+        followWithATenant(8);
+
+        assertThat(cluster.getStatus().tenants()).isEqualTo(new TenantNumbers(2, 1, 1));
+        assertThat(eventReasons()).containsOnlyOnce("AwaitingData");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.metastore.operator.reconcile.pool;
 
 import io.grpc.Status;
+import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantSettings;
@@ -45,9 +46,8 @@ final class FakePool implements TenantCalls {
     }
 
     @Override
-    public TenantInfo add(
-            MemberAddress address, String name, TenantSettings settings, boolean overcommit) {
-        return at(address).add(address, name, settings, overcommit);
+    public TenantInfo add(MemberAddress address, AddTenantRequest request) {
+        return at(address).add(address, request);
     }
 
     @Override

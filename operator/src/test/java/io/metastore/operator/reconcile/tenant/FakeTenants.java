@@ -3,6 +3,7 @@ package io.metastore.operator.reconcile.tenant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
+import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantSettings;
@@ -40,12 +41,15 @@ public final class FakeTenants implements TenantCalls {
     }
 
     @Override
-    public TenantInfo add(
-            MemberAddress address, String name, TenantSettings settings, boolean overcommit) {
-        assertThat(register).doesNotContainKey(name);
+    public TenantInfo add(MemberAddress address, AddTenantRequest request) {
+        assertThat(register).doesNotContainKey(request.getName());
         return change(
-                TenantInfo.newBuilder().setName(name).setClusterId(ID).setMode("primary"),
-                settings);
+                TenantInfo.newBuilder()
+                        .setName(request.getName())
+                        .setClusterId(ID)
+                        .setAwaitsData(request.getAwaitsData())
+                        .setMode(request.getAwaitsData() ? "loading" : "primary"),
+                request.getSettings());
     }
 
     @Override

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.grpc.Status;
 import io.metastore.api.TenantLimit;
@@ -12,9 +14,11 @@ import io.metastore.api.tenant.TenantLimits;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreTenant;
 import io.metastore.operator.api.TenantSpec;
+import io.metastore.operator.api.TenantStatus;
 import io.metastore.operator.api.TenantsSpec;
 import io.metastore.operator.certificate.Authority;
 import io.metastore.operator.certificate.Issued;
+import io.metastore.operator.manifest.DataStore;
 import io.metastore.operator.manifest.StandIns;
 import io.metastore.operator.manifest.TlsSecrets;
 import io.metastore.operator.reconcile.Conditions;
@@ -22,6 +26,7 @@ import io.metastore.operator.reconcile.MemberConnections;
 import io.metastore.operator.reconcile.cluster.ReconcilerFixture;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +40,6 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     private static final String SECRET = "acme.tenant.root";
     private static final String ALLOWING = "tls: {}, tenants: {namespaces: [shop]}";
 
-    private final FakeTenants tenants = new FakeTenants();
     private final MetaStoreTenant tenant =
             Serialization.unmarshal(
                     "metadata: {name: acme, namespace: shop, uid: t, generation: 1}",
@@ -77,7 +81,7 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     @CsvSource(
             delimiter = '|',
             value = {
-                "tls: {} | 7 | NotAllowed",
+                "tls: {} | 7 | ClusterMissing",
                 "tenants: {namespaces: ['*']} | 7 | NoTls",
                 ALLOWING + " | 6 | UpgradeNotFinished",
                 ALLOWING + ", paused: true | 7 | Paused",
@@ -93,6 +97,72 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         assertThat(tenants.register).isEmpty();
         assertThat(secret(SECRET)).isNull();
         assertThat(client.v1().events().inNamespace("shop").list().getItems()).hasSize(1);
+    }
+
+    @Test
+    void a_namespace_cannot_tell_a_closed_cluster_from_a_missing_one() {
+        publish("tls: {}", TenantsSpec.LEVEL);
+        ask("");
+        TenantStatus closed = tenant.getStatus();
+
+        client.resource(cluster).delete();
+        ask("");
+
+        assertThat(tenant.getStatus()).isEqualTo(closed);
+    }
+
+    @Test
+    void the_name_of_a_data_store_fits_into_a_label() {
+        assertThat(DataStore.nameOf(tenant)).isEqualTo(NAME);
+
+        tenant.getMetadata().setNamespace("n".repeat(63));
+        String first = DataStore.nameOf(tenant);
+        tenant.getMetadata().setName("other");
+
+        assertThat(List.of(first, DataStore.nameOf(tenant)))
+                .doesNotHaveDuplicates()
+                .allMatch(name -> name.matches("[a-z0-9]{63}"));
+    }
+
+    @Test
+    void access_and_secrets_stay_while_kamaji_uses_the_data_store() {
+        ask("kamaji: true");
+        useDataStore("[\"shop/plane\"]");
+
+        assertThat(isDeleted()).isFalse();
+        assertThat(authorities()).hasSize(1);
+        assertThat(List.of(secret(SECRET), secret("acme.tenant-ca")))
+                .allMatch(secret -> secret.hasFinalizer("metastore.io/kamaji-acme"));
+
+        useDataStore("[]");
+        assertThat(isDeleted()).isTrue();
+        assertThat(authorities()).isEmpty();
+        assertThat(List.of(secret(SECRET), secret("acme.tenant-ca")))
+                .allMatch(secret -> secret.getFinalizers().isEmpty());
+    }
+
+    @Test
+    void an_authority_that_is_deleted_without_its_tenant_is_let_go_despite_kamaji() {
+        ask("kamaji: true");
+        client.resource(secret("acme.tenant-ca"))
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"metadata\":{\"deletionTimestamp\":\"%s\"}}".formatted(clock.now));
+
+        ask("kamaji: true");
+        assertThat(secret("acme.tenant-ca").getFinalizers()).hasSize(1);
+
+        clock.now = clock.now.plusSeconds(61);
+        ask("kamaji: true");
+        assertThat(secret("acme.tenant-ca").getFinalizers()).isEmpty();
+    }
+
+    private void useDataStore(String users) {
+        client.resources(DataStore.class)
+                .withName(NAME)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"status\":{\"usedBy\":%s}}".formatted(users));
     }
 
     @Test
@@ -133,7 +203,8 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     void ready_tells_whether_the_secret_works_and_not_whether_a_change_was_refused() {
         ask("");
         tenants.refusal =
-                Status.FAILED_PRECONDITION.withDescription("quota: the other tenants have 2 GiB");
+                Status.FAILED_PRECONDITION.withDescription(
+                        "quota: the quotas of the other tenants add up to 2 GiB");
 
         ask("quota: 1Ti");
         assertThat(reason("Applied")).isEqualTo("QuotaDoesNotFit");
@@ -170,6 +241,12 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         ask(fields);
         assertThat(tenant.getStatus().toString()).contains("BadAuthority").doesNotContain("bank");
         assertThat(secret(SECRET)).isNull();
+
+        tenants.refusal =
+                Status.INVALID_ARGUMENT.withDescription(
+                        "authorities: \"CN=mine\" is in a chain with an authority of the tenant bank.main");
+        ask(fields);
+        assertThat(tenant.getStatus().toString()).contains("BadAuthority").doesNotContain("bank");
 
         tenants.refusal = Status.OK;
         ask(fields);
@@ -211,6 +288,53 @@ final class TenantReconcilerTest extends ReconcilerFixture {
         assertThat(authorities()).isEmpty();
         assertThat(isDeleted()).isTrue();
         assertThat(tenants.register).containsKey(NAME);
+    }
+
+    @Test
+    void a_tenant_that_its_cluster_has_lost_is_never_added_empty() {
+        ask("");
+        List<String> authorities = authorities();
+        tenants.register.clear();
+
+        ask("");
+        assertThat(reason("Ready")).isEqualTo("DataMissing");
+        assertThat(tenants.register).isEmpty();
+
+        publish(ALLOWING, TenantsSpec.RECOVERY_LEVEL);
+        ask("");
+        assertThat(reason("Ready")).isEqualTo("AwaitingData");
+        assertThat(tenant.getStatus().toString()).contains("metastore tenant restore " + NAME);
+        assertThat(authorities()).isEqualTo(authorities);
+
+        tenants.register.put(
+                NAME,
+                tenants.register.get(NAME).toBuilder()
+                        .setAwaitsData(false)
+                        .setMode("primary")
+                        .build());
+        ask("");
+        assertThat(reason("Ready")).isEqualTo("SecretWorks");
+    }
+
+    @Test
+    void the_secret_stays_the_same_when_a_new_cluster_takes_the_place_of_the_old() {
+        // The fake server has given it another UID.
+        client.resource(cluster).serverSideApply();
+        ask("");
+        Map<String, String> before = secret(SECRET).getData();
+        // What the garbage collector does.
+        client.secrets().inNamespace("team").list().getItems().stream()
+                .filter(secret -> secret.hasOwnerReferenceFor(cluster.getMetadata().getUid()))
+                .forEach(secret -> client.resource(secret).delete());
+        assertThat(ofCluster("demo.root")).isNull();
+
+        cluster.getMetadata().setUid("another");
+        startOperator();
+        reconcile();
+        ask("");
+
+        assertThat(reason("Ready")).isEqualTo("SecretWorks");
+        assertThat(secret(SECRET).getData()).isEqualTo(before);
     }
 
     @Test

@@ -1,0 +1,62 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.metastore.api.TenantFacts;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantPlace;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.TenantNumbers;
+import io.metastore.operator.api.TenantsSpec;
+import io.metastore.operator.member.MemberCallException;
+import io.metastore.operator.member.TenantCalls;
+import io.metastore.operator.reconcile.Finding;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Says which tenants of a cluster take no writes, although its members may be healthy. */
+record TenantModes(TenantCalls calls) {
+    private static final String CONDITION = "TenantsWritable";
+
+    /** Null without tenants. While the leader does not tell, the last numbers stay. */
+    @Nullable TenantNumbers count(MetaStoreCluster cluster, Observation observation) {
+        TenantNumbers before = cluster.getStatus() == null ? null : cluster.getStatus().tenants();
+        if (observation.leader().isEmpty()
+                || observation.levels().map(Levels::level).orElse(0) < TenantsSpec.LEVEL) {
+            return before;
+        }
+        try {
+            return count(TenantFacts.residents(calls.list(observation.leaderAddress())));
+        } catch (MemberCallException silent) {
+            return before;
+        }
+    }
+
+    /** The two sides of a move do not count as standbys. */
+    private static @Nullable TenantNumbers count(List<TenantInfo> all) {
+        int standbys = 0;
+        int awaiting = 0;
+        for (TenantInfo tenant : all) {
+            if (tenant.getAwaitsData()) {
+                awaiting++;
+            } else if (tenant.getPlace() == TenantPlace.HERE && !TenantFacts.isPrimary(tenant)) {
+                standbys++;
+            }
+        }
+        return all.isEmpty() ? null : new TenantNumbers(all.size(), standbys, awaiting);
+    }
+
+    /**
+     * @param primary whether the cluster itself takes writes
+     */
+    static Finding finding(TenantNumbers tenants, boolean primary) {
+        String text =
+                "of %d tenants, %d are standbys and %d wait for their data; metastore tenant list names them"
+                        .formatted(tenants.total(), tenants.standbys(), tenants.awaitingData());
+        if (tenants.awaitingData() > 0) {
+            return Finding.fails(CONDITION, "AwaitingData", text);
+        }
+        return tenants.standbys() > 0
+                ? new Finding(CONDITION, "False", "Standbys", text, primary)
+                : Finding.holds(
+                        CONDITION, "Primaries", "no tenant is a standby or waits for its data");
+    }
+}
