@@ -26,13 +26,26 @@ final class ControlPlane implements AutoCloseable {
     }
 
     static ControlPlane start(Path directory) throws IOException {
+        return start("control-plane.sh", directory, System.getProperty("etcd.binary"));
+    }
+
+    /**
+     * Only an API server. It takes its certificates from the files ca.crt, tls.crt and tls.key in
+     * its directory.
+     */
+    static ControlPlane onStore(Path directory, String endpoints) throws IOException {
+        return start("hosted-plane.sh", directory, endpoints);
+    }
+
+    private static ControlPlane start(String script, Path directory, String store)
+            throws IOException {
         Files.createDirectories(directory);
         Process process =
                 new ProcessBuilder(
-                                Path.of("src", "test", "kube", "control-plane.sh").toString(),
+                                Path.of("src", "test", "kube", script).toString(),
                                 directory.toString(),
                                 System.getProperty("kube.programs"),
-                                System.getProperty("etcd.binary"))
+                                store)
                         .redirectError(directory.resolve("control-plane.log").toFile())
                         .start();
         ControlPlane plane = new ControlPlane(directory, process);

@@ -49,10 +49,8 @@ final class KubeLab implements AutoCloseable {
     }
 
     static KubeLab start() throws IOException, InterruptedException {
-        Path directory =
-                Files.createDirectories(Path.of(System.getProperty("kube.logs")))
-                        .toAbsolutePath()
-                        .resolve("run-" + ProcessHandle.current().pid());
+        Path logs = Files.createDirectories(Path.of(System.getProperty("kube.logs")));
+        Path directory = Files.createTempDirectory(logs.toAbsolutePath(), "run-");
         KubeLab lab = new KubeLab(directory, ControlPlane.start(directory));
         lab.kubelet.start();
         lab.kubectl("apply", "--server-side", "-k", DEPLOY.resolve("crds").toString());
@@ -62,7 +60,7 @@ final class KubeLab implements AutoCloseable {
     }
 
     /** The image with the tag "release" has the last release; all others have this build. */
-    private static List<String> member(String image) {
+    static List<String> member(String image) {
         Path program =
                 image.endsWith(":release")
                         ? Path.of(

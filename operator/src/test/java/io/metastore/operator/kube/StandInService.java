@@ -19,12 +19,23 @@ final class StandInService implements AutoCloseable {
     private volatile @Nullable String pod;
 
     StandInService(String address) {
+        this(address, Ports.CLIENT);
+    }
+
+    /**
+     * @param port 0 for a free one
+     */
+    StandInService(String address, int port) {
         try {
-            listener = new ServerSocket(Ports.CLIENT, BACKLOG, InetAddress.getByName(address));
+            listener = new ServerSocket(port, BACKLOG, InetAddress.getByName(address));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         inBackground(this::accept);
+    }
+
+    int port() {
+        return listener.getLocalPort();
     }
 
     /** Takes the address of the pod, or null if none is ready. */
