@@ -64,8 +64,18 @@ public final class YamlFile {
         return read(file, false);
     }
 
+    /** Like {@link #readUnique(Path)}, for a text that may be longer than settings are. */
+    public static @Nullable Object readUnique(UserText in, int charactersMax) throws IOException {
+        return read(text(in, charactersMax), false);
+    }
+
     private static @Nullable Object read(Path file, boolean repeats) throws IOException {
-        StringBuilder text = text(file);
+        try (UserText in = UserText.open(file)) {
+            return read(text(in, CHARACTERS_MAX), repeats);
+        }
+    }
+
+    private static @Nullable Object read(StringBuilder text, boolean repeats) throws IOException {
         while (true) {
             try {
                 return document(text.toString(), repeats);
@@ -88,13 +98,11 @@ public final class YamlFile {
         return map.get(new Scalar(key, true, 0));
     }
 
-    private static StringBuilder text(Path file) throws IOException {
+    private static StringBuilder text(UserText in, int charactersMax) throws IOException {
         var text = new StringBuilder();
-        try (UserText in = UserText.open(file)) {
-            for (int next = in.read(); next >= 0; next = in.read()) {
-                if (text.append((char) next).length() > CHARACTERS_MAX) {
-                    throw new IOException("it has more than " + CHARACTERS_MAX + " characters");
-                }
+        for (int next = in.read(); next >= 0; next = in.read()) {
+            if (text.append((char) next).length() > charactersMax) {
+                throw new IOException("it has more than " + charactersMax + " characters");
             }
         }
         return text;
@@ -175,6 +183,7 @@ public final class YamlFile {
         AsWritten(boolean repeats) {
             super(new LoaderOptions());
             loadingConfig.setAllowDuplicateKeys(repeats);
+            loadingConfig.setCodePointLimit(Integer.MAX_VALUE);
         }
 
         @Override

@@ -3,6 +3,8 @@ package io.metastore.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.metastore.SavedAs;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
 import io.metastore.cli.command.ToolRunner;
@@ -46,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The commands for tenants, at a member that asks its clients for certificates. */
 @Tag("slow")
@@ -191,6 +194,125 @@ class TenantToolsTest {
 
         assertThat(run.exitCode()).isPositive();
         assertThat(run.err()).contains(error);
+        assertThat(tenant("x")).isNull();
+    }
+
+    /** The file has the other tenants too, so that it can prune. */
+    private static void listWith(String... items) throws IOException {
+        List<String> all = new ArrayList<>(List.of(items));
+        for (JsonNode item : new ObjectMapper().readTree(run("list -w json").out()).get("items")) {
+            if (!item.get("name").asText().startsWith("git-")) {
+                all.add(item.toString());
+            }
+        }
+        Files.writeString(
+                files.resolve("list.json"), "{\"items\":[%s]}".formatted(String.join(",\n", all)));
+    }
+
+    @Test
+    void a_listing_brings_back_the_settings_and_no_empty_tenant() throws Exception {
+        write("listed.crt", Draft.authority("listed").bySelf());
+        assertThat(
+                        run("add listed --authority @listed.crt --host listed.test --by-host-only --retention 5m")
+                                .exitCode())
+                .isZero();
+        VirtualMember.put(tenant("listed"), "k", 10).toCompletableFuture().join();
+        assertThat(run("add unused --watchers 7").exitCode()).isZero();
+        String listing = run("list -w json").out();
+        assertThat(run("apply -f -", listing).out()).isEqualTo("Nothing differs.\n");
+        assertThat(List.of(run("remove listed --yes"), run("remove unused --yes")))
+                .allMatch(removal -> removal.exitCode() == 0);
+
+        assertThat(run("apply -f - --dry-run", listing).out())
+                .containsPattern("listed .* add, awaiting its data")
+                .contains("retentionSeconds: 1h -> 5m", "tenant restore", "--empty");
+        assertThat(tenant("listed")).isNull();
+
+        assertThat(run("apply -f -", listing).out())
+                .endsWith("Applied the plan for 2 of 2 tenants.\n");
+        assertThat(run("list").out())
+                .containsPattern("listed .* by host only .* waits for its data")
+                .containsPattern("unused .* ok");
+        assertThat(run("apply -f -", listing).out()).isEqualTo("Nothing differs.\n");
+
+        assertThat(run("remove listed --yes").exitCode()).isZero();
+        assertThat(run("apply -f - --empty -w json", listing).out())
+                .startsWith(
+                        "{\"dryRun\":false,\"steps\":[{\"tenant\":\"listed\",\"line\":1,\"action\":\"add\"");
+        assertThat(run("show listed -w json").out())
+                .contains("\"awaitsData\":false", "\"byHostOnly\":true");
+    }
+
+    @Test
+    void apply_changes_what_differs_and_removes_only_when_asked() throws IOException {
+        assertThat(
+                        List.of(
+                                run("add git-a"),
+                                run("add git-b --host git.test --open --watchers 7"),
+                                run("add git-c")))
+                .allMatch(added -> added.exitCode() == 0);
+        // The first needs the host name that the second gives up.
+        listWith(
+                "{name: git-a, hosts: [git.test], open: true}",
+                "{name: git-b, hosts: []}",
+                "{name: git-d, hosts: [locked.git.test]}");
+
+        Run partly = run("apply -f @list.json");
+        assertThat(partly.exitCode()).isOne();
+        assertThat(partly.out()).contains("kept without --prune: git-c.", "2 of 3 tenants");
+        assertThat(partly.err()).contains("git-d in line 3: hosts: ");
+        assertThat(run("show git-a").out()).contains("git.test");
+        assertThat(run("show git-b").out()).containsPattern("--watchers +7\n");
+
+        listWith("{name: git-a}", "{name: git-b, limits: {watchers: 8}}");
+        assertThat(run("apply -f @list.json --prune").err())
+                .contains("nothing was changed", "git-c (0 keys", "--yes");
+        assertThat(run("show git-b").out()).containsPattern("--watchers +7\n");
+        assertThat(run("apply -f @list.json --prune", "y\n").exitCode()).isZero();
+        assertThat(tenant("git-c")).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource(SavedAs.class)
+    void apply_reads_yaml_however_it_was_saved(SavedAs form) throws IOException {
+        String yaml =
+                """
+        # Kept in Git
+        items:
+          - name: x
+            open: True
+            limits: {quotaBytes: 1GiB, retentionSeconds: 300}
+        """;
+        Files.write(files.resolve("saved.yaml"), form.bytes(yaml));
+
+        assertThat(run("apply -f @saved.yaml --dry-run -w json").out())
+                .contains("\"to\":\"true\"", "\"to\":\"1GiB\"", "\"to\":\"5m\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+        quota: 1GiB                   | line 3: a tenant has no key "quota"
+        limits: {quota: 1GiB}         | line 3: limits has no key "quota"
+        limits: {watchers: 0}         | line 3: watchers: must be between 1
+        name: y                       | line 3 is not valid YAML: found duplicate key name
+        hosts: x.test                 | line 3: hosts must be a list
+        hosts:                        | line 3: hosts must be a list
+        hosts: ['https://x.test']     | line 3: hosts: "https://x.test" is no host name
+        authorities: [ca.crt]         | line 3: authorities: the text contains no certificate
+        open: maybe                   | line 3: open must be true or false
+        keys: 0;- name: x             | line 4: the tenant x is listed twice
+        keys: 0;- hosts: []           | line 4: a tenant lacks the key name
+        keys: 0;- name: default       | line 4: "default" is the cluster's own data
+        keys: 0;clusters: []          | line 4: the file has no key "clusters"
+        """)
+    void a_wrong_file_names_its_line_and_changes_nothing(String lines, String error) {
+        Run run = run("apply -f -", "items:\n- name: x\n  " + lines.replace(';', '\n'));
+
+        assertThat(run.exitCode()).isPositive();
+        assertThat(run.err()).contains("standard input: " + error);
         assertThat(tenant("x")).isNull();
     }
 

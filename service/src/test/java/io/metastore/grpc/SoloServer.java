@@ -63,11 +63,14 @@ public final class SoloServer implements AutoCloseable {
         this(member, services(member.node()));
     }
 
-    /** Serves nothing but the calls that manage tenants. */
+    /** Serves nothing but the calls that manage tenants, and those that tell the level. */
     public static SoloServer ofTenants(SoloMember member, TenantService tenants) {
+        var calls = new Calls(member.node().tenant());
         return new SoloServer(
                 member,
-                List.of(new TenantsGrpcService(new Calls(member.node().tenant()), tenants)));
+                List.of(
+                        new TenantsGrpcService(calls, tenants),
+                        new AdminGrpcService(calls, member.node())));
     }
 
     private SoloServer(SoloMember member, List<BindableService> services) {

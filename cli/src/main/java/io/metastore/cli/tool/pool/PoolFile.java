@@ -1,10 +1,13 @@
 package io.metastore.cli.tool.pool;
 
+import static io.metastore.input.YamlSection.wrong;
+
 import io.metastore.api.TenantNames;
 import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.input.YamlFile;
 import io.metastore.input.YamlFile.Scalar;
+import io.metastore.input.YamlSection;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +60,7 @@ public record PoolFile(
      */
     public static PoolFile read(Path path) {
         try {
-            var top = Section.of(new Scalar("the file", true, 1), YamlFile.readUnique(path));
+            var top = YamlSection.of(new Scalar("the file", true, 1), YamlFile.readUnique(path));
             top.allow("clusters", "address", "address-command", "haproxy");
             Proxy haproxy = top.has("haproxy") ? proxy(top.section("haproxy"), path) : null;
             Matcher address =
@@ -88,20 +91,13 @@ public record PoolFile(
         return address;
     }
 
-    private static Proxy proxy(Section section, Path file) throws IOException {
+    private static Proxy proxy(YamlSection section, Path file) throws IOException {
         section.allow("bind", "map", "socket", "proxy-protocol");
-        Scalar protocol =
-                section.has("proxy-protocol")
-                        ? section.scalar("proxy-protocol")
-                        : new Scalar("false", true, 0);
-        if (!protocol.text().matches("true|false")) {
-            throw wrong(protocol, "proxy-protocol must be true or false");
-        }
         return new Proxy(
                 address(section.scalar("bind")).group(),
                 beside(file, section.scalar("map")),
                 beside(file, section.scalar("socket")),
-                protocol.text().equals("true"));
+                section.isOn("proxy-protocol"));
     }
 
     /** The path becomes a word of HAProxy's configuration and of its commands. */
@@ -119,7 +115,7 @@ public record PoolFile(
         return Path.of(path).normalize();
     }
 
-    private static Map<String, Cluster> clusters(Section all) throws IOException {
+    private static Map<String, Cluster> clusters(YamlSection all) throws IOException {
         Map<String, Cluster> clusters = new LinkedHashMap<>();
         Map<Endpoint, String> owners = new HashMap<>();
         for (Scalar name : all.keys()) {
@@ -127,14 +123,14 @@ public record PoolFile(
                 throw wrong(
                         name, "the name \"%s\" %s".formatted(name, TenantNames.CLUSTER_NAME_RULE));
             }
-            Section section = all.section(name.text());
+            YamlSection section = all.section(name.text());
             section.allow("endpoints", "health");
             var cluster =
                     new Cluster(
                             name.text(),
                             name.line(),
-                            section.urls("endpoints"),
-                            section.has("health") ? section.urls("health") : List.of());
+                            urls(section, "endpoints"),
+                            section.has("health") ? urls(section, "health") : List.of());
             if (!cluster.health().isEmpty()
                     && cluster.health().size() != cluster.endpoints().size()) {
                 throw wrong(
@@ -154,87 +150,34 @@ public record PoolFile(
         return clusters;
     }
 
-    private static IOException wrong(Scalar place, String problem) {
-        return new IOException("line %d: %s".formatted(place.line(), problem));
-    }
-
-    /** A map of the file, with the key that it belongs to. */
-    private record Section(Scalar name, Map<?, ?> values) {
-        static Section of(Scalar name, @Nullable Object value) throws IOException {
-            if (value instanceof Map<?, ?> map
-                    && !map.isEmpty()
-                    && map.keySet().stream().allMatch(Scalar.class::isInstance)) {
-                return new Section(name, map);
+    /** A list, or one text with commas. */
+    private static List<Endpoint> urls(YamlSection section, String key) throws IOException {
+        List<Endpoint> urls = new ArrayList<>();
+        for (Object item :
+                YamlFile.get(section.values(), key) instanceof List<?> list
+                        ? list
+                        : List.of(section.scalar(key))) {
+            if (!(item instanceof Scalar text)) {
+                throw wrong(section.key(key), key + " must be a list of URLs");
             }
-            throw wrong(name, name + " must contain lines like \"key: value\"");
-        }
-
-        List<Scalar> keys() {
-            return values.keySet().stream().map(Scalar.class::cast).toList();
-        }
-
-        void allow(String... known) throws IOException {
-            for (Scalar key : keys()) {
-                if (!List.of(known).contains(key.text())) {
+            for (String url : text.text().split(",", -1)) {
+                if (!url.strip().matches("https?://" + ADDRESS.pattern() + "/?")) {
                     throw wrong(
-                            key,
-                            "%s has no key \"%s\", only %s"
-                                    .formatted(name, key, String.join(", ", known)));
+                            text,
+                            "expected a URL such as https://10.0.0.1:2379, not \"%s\""
+                                    .formatted(url));
+                }
+                try {
+                    urls.add(Endpoint.parse(url.strip()));
+                } catch (IllegalArgumentException e) {
+                    throw wrong(text, String.valueOf(e.getMessage()));
                 }
             }
         }
-
-        boolean has(String key) {
-            return keys().stream().anyMatch(known -> known.text().equals(key));
+        if (urls.isEmpty()) {
+            throw wrong(section.key(key), key + " is empty");
         }
-
-        Scalar key(String key) throws IOException {
-            return keys().stream()
-                    .filter(known -> known.text().equals(key))
-                    .findFirst()
-                    .orElseThrow(() -> wrong(name, "%s lacks the key %s".formatted(name, key)));
-        }
-
-        Section section(String key) throws IOException {
-            return of(key(key), YamlFile.get(values, key));
-        }
-
-        Scalar scalar(String key) throws IOException {
-            if (YamlFile.get(values, key) instanceof Scalar value) {
-                return value;
-            }
-            throw wrong(key(key), key + " needs one value");
-        }
-
-        /** A list, or one text with commas. */
-        List<Endpoint> urls(String key) throws IOException {
-            List<Endpoint> urls = new ArrayList<>();
-            for (Object item :
-                    YamlFile.get(values, key) instanceof List<?> list
-                            ? list
-                            : List.of(scalar(key))) {
-                if (!(item instanceof Scalar text)) {
-                    throw wrong(key(key), key + " must be a list of URLs");
-                }
-                for (String url : text.text().split(",", -1)) {
-                    if (!url.strip().matches("https?://" + ADDRESS.pattern() + "/?")) {
-                        throw wrong(
-                                text,
-                                "expected a URL such as https://10.0.0.1:2379, not \"%s\""
-                                        .formatted(url));
-                    }
-                    try {
-                        urls.add(Endpoint.parse(url.strip()));
-                    } catch (IllegalArgumentException e) {
-                        throw wrong(text, String.valueOf(e.getMessage()));
-                    }
-                }
-            }
-            if (urls.isEmpty()) {
-                throw wrong(key(key), key + " is empty");
-            }
-            return urls;
-        }
+        return urls;
     }
 
     /** The cluster that a flag names. */

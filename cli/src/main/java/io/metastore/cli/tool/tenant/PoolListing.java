@@ -45,16 +45,7 @@ final class PoolListing {
                 .forEach(problems::add);
         survey.listings()
                 .forEach(
-                        (cluster, listing) ->
-                                listing.getMissingList()
-                                        .forEach(
-                                                member ->
-                                                        call.console()
-                                                                .error(
-                                                                        "warning: the load of %s lacks that of the member %s"
-                                                                                .formatted(
-                                                                                        cluster,
-                                                                                        member))));
+                        (cluster, listing) -> TenantCommands.warn(call, listing, " of " + cluster));
         call.console()
                 .print(
                         Form.of(call.arguments()) == Form.json

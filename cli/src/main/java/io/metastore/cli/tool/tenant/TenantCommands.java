@@ -1,5 +1,6 @@
 package io.metastore.cli.tool.tenant;
 
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.TenantLimit;
@@ -125,6 +126,7 @@ public final class TenantCommands {
                                 .examples(
                                         "snapshot save acme.db --tenant acme",
                                         "tenant remove acme"),
+                        ApplyCommand.command(),
                         restore,
                         move)
                 .with(Pool.FLAG, CLUSTER, Addresses.COMMAND)
@@ -258,8 +260,7 @@ public final class TenantCommands {
         }
     }
 
-    private static RuntimeException explained(
-            StatusRuntimeException failure, ClusterConnection cluster) {
+    static RuntimeException explained(StatusRuntimeException failure, ClusterConnection cluster) {
         String reason = String.valueOf(failure.getStatus().getDescription());
         if (reason.equals(EtcdError.PERMISSION_DENIED.message())
                 || reason.equals(EtcdError.USER_EMPTY.message())) {
@@ -268,16 +269,22 @@ public final class TenantCommands {
                             + "; this command needs the root of the tenant default, with --user or with its certificate",
                     failure);
         }
+        if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+                && reason.startsWith("unknown service")) {
+            return new ToolFailure(TenantCalls.NO_TENANTS, failure);
+        }
+        return isRejection(failure)
+                ? new ToolFailure(inFlags(reason), failure)
+                : cluster.failure(failure);
+    }
+
+    /** Whether the member has refused this very request, and says what is wrong with it. */
+    static boolean isRejection(StatusRuntimeException failure) {
         return switch (failure.getStatus().getCode()) {
-            case UNIMPLEMENTED ->
-                    reason.startsWith("unknown service")
-                            ? new ToolFailure(TenantCalls.NO_TENANTS, failure)
-                            : cluster.failure(failure);
             case INVALID_ARGUMENT, NOT_FOUND, ALREADY_EXISTS, FAILED_PRECONDITION ->
-                    reason.startsWith("etcdserver: ")
-                            ? cluster.failure(failure)
-                            : new ToolFailure(inFlags(reason), failure);
-            default -> cluster.failure(failure);
+                    !String.valueOf(failure.getStatus().getDescription())
+                            .startsWith("etcdserver: ");
+            default -> false;
         };
     }
 
@@ -388,13 +395,7 @@ public final class TenantCommands {
         ListTenantsResponse all =
                 send(call, tenants -> tenants.listTenants(ListTenantsRequest.getDefaultInstance()));
         List<TenantInfo> sorted = all.getTenantsList().stream().sorted(order).toList();
-        all.getMissingList()
-                .forEach(
-                        member ->
-                                call.console()
-                                        .error(
-                                                "warning: the load lacks that of the member "
-                                                        + member));
+        warn(call, all, "");
         if (Form.of(call.arguments()) == Form.json) {
             call.console()
                     .print(
@@ -412,6 +413,18 @@ public final class TenantCommands {
                                     : TenantText.table(sorted, List.of()));
         }
         return ExitCode.OK;
+    }
+
+    /**
+     * @param of names the cluster in a pool
+     */
+    static void warn(Invocation call, ListTenantsResponse listing, String of) {
+        for (String member : listing.getMissingList()) {
+            call.console()
+                    .error("warning: the load%s lacks that of the member %s".formatted(of, member));
+        }
+        listing.getWarningsList()
+                .forEach(text -> call.console().error("warning%s: %s".formatted(of, text)));
     }
 
     private static int remove(Invocation call) {

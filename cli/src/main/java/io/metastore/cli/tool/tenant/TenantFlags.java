@@ -26,6 +26,11 @@ import java.util.stream.Collectors;
 
 /** The flags that give a tenant its settings. */
 final class TenantFlags {
+    static final Flag OVERCOMMIT =
+            Flag.bool(
+                    "overcommit",
+                    "Allow the quotas of all tenants to add up to more than that of the cluster.");
+
     /** More than the certificates of any tenant. */
     private static final int FILE_BYTES_MAX = 1 << 20;
 
@@ -51,6 +56,11 @@ final class TenantFlags {
                         Flag.Kind.BOOL,
                         "open",
                         "Without an authority, serve everybody who uses the host name while authentication is off."));
+        flags.add(
+                Flag.of(
+                        Flag.Kind.BOOL,
+                        "by-host-only",
+                        "Its clients must use one of its host names, so that another tenant can have the same authority."));
         for (TenantLimit limit : TenantLimit.values()) {
             flags.add(
                     Flag.text(
@@ -58,10 +68,7 @@ final class TenantFlags {
                             withDefaults ? TenantText.limit(limit, limit.defaultValue()) : "",
                             limit.help()));
         }
-        flags.add(
-                Flag.bool(
-                        "overcommit",
-                        "Allow the quotas of all tenants to add up to more than that of the cluster."));
+        flags.add(OVERCOMMIT);
         return flags;
     }
 
@@ -78,6 +85,9 @@ final class TenantFlags {
         if (flags.isGiven("open")) {
             settings.setOpen(flags.isOn("open"));
         }
+        if (flags.isGiven("by-host-only")) {
+            settings.setByHostOnly(flags.isOn("by-host-only"));
+        }
         for (TenantLimit limit : TenantLimit.values()) {
             if (flags.isGiven(limit.flag())) {
                 limit.set(
@@ -89,7 +99,7 @@ final class TenantFlags {
         return settings.build();
     }
 
-    private static String host(String text) {
+    static String host(String text) {
         String host = text.strip().toLowerCase(Locale.ROOT);
         if (!TenantNames.problemOfHost(host).isEmpty()) {
             throw new IllegalArgumentException(
@@ -101,7 +111,7 @@ final class TenantFlags {
         return host;
     }
 
-    private static long value(TenantLimit limit, String text) {
+    static long value(TenantLimit limit, String text) {
         long value;
         try {
             value =
@@ -131,11 +141,15 @@ final class TenantFlags {
     }
 
     /** A private key in the same file stays here. */
+    static String certificates(Path file, byte[] content) {
+        return PemFile.parse(file, content).certificates().stream()
+                .map(PemFile::text)
+                .collect(Collectors.joining());
+    }
+
     private static String certificates(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return PemFile.parse(file, in.readNBytes(FILE_BYTES_MAX)).certificates().stream()
-                    .map(PemFile::text)
-                    .collect(Collectors.joining());
+            return certificates(file, in.readNBytes(FILE_BYTES_MAX));
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot read " + Reasons.of(file, e), e);
         } catch (UnusableCertificateException e) {

@@ -70,11 +70,12 @@ public final class TenantText {
     private static String condition(TenantInfo tenant) {
         List<String> states = new ArrayList<>(tenant.getAlarmsList());
         if (!TenantFacts.isPrimary(tenant)) {
-            states.add(tenant.getMode());
+            states.add(tenant.getAwaitsData() ? "waits for its data" : tenant.getMode());
         }
         if (tenant.getSettings().getHosts().getValuesCount() > 0
                 && tenant.getAuthorityNamesCount() == 0
-                && !tenant.getAuthEnabled()) {
+                && !tenant.getAuthEnabled()
+                && !tenant.getAwaitsData()) {
             states.add(tenant.getSettings().getOpen() ? "open to all" : "locked until auth enable");
         }
         if (tenant.getLoad().getRefusalsPerSecond() > 0
@@ -113,7 +114,7 @@ public final class TenantText {
                                     .limit(1)
                                     .toList());
             if (tenant.getAuthorityNamesCount() > 0) {
-                ways.add("certificate");
+                ways.add(tenant.getSettings().getByHostOnly() ? "by host only" : "certificate");
             }
             TenantLoad load = tenant.getLoad();
             rows.add(
@@ -157,6 +158,9 @@ public final class TenantText {
         line.accept("Cluster ID", Long.toHexString(tenant.getClusterId()));
         tenant.getSettings().getHosts().getValuesList().forEach(host -> line.accept("Host", host));
         tenant.getAuthorityNamesList().forEach(authority -> line.accept("Authority", authority));
+        if (tenant.getSettings().getByHostOnly()) {
+            line.accept("By host only", "yes: its clients must use one of its host names");
+        }
         line.accept("Authentication", tenant.getAuthEnabled() ? "on" : "off");
         line.accept("Data", "%s: %s of the quota".formatted(size(tenant), used(tenant)));
         line.accept("Revision", tenant.getRevision());

@@ -1,0 +1,255 @@
+package io.metastore.cli.tool.tenant;
+
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.TenantFacts;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.VersionRequest;
+import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantPlace;
+import io.metastore.api.tenant.TenantsGrpc;
+import io.metastore.api.tenant.TenantsGrpc.TenantsBlockingStub;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.flags.Arguments;
+import io.metastore.cli.flags.Flag;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.Form;
+import io.metastore.cli.tool.JsonText;
+import io.metastore.cli.tool.TextTable;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.connection.ClusterConnection;
+import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.cli.tool.pool.Pool;
+import io.metastore.cli.tool.tenant.ApplyStep.Action;
+import io.metastore.cli.tool.tenant.ApplyStep.Change;
+import io.metastore.disk.UserText;
+import io.metastore.text.Reasons;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Makes the tenants of a cluster as a file lists them. One thread. */
+final class ApplyCommand {
+    /** From this level on, a tenant can wait for its data. An older member would add it empty. */
+    private static final int AWAITING_LEVEL = 8;
+
+    private record Result(
+            boolean dryRun,
+            List<ApplyStep> steps,
+            List<String> unlisted,
+            Map<String, String> errors) {}
+
+    private final Invocation call;
+    private final Arguments flags;
+    private final ConnectionOptions options;
+    private final ClusterConnection cluster;
+    private final List<ApplyStep> steps = new ArrayList<>();
+
+    /** The tenants that stay although the file lacks them. */
+    private final List<String> unlisted = new ArrayList<>();
+
+    private final Map<String, String> errors = new LinkedHashMap<>();
+
+    private ApplyCommand(Invocation call, ConnectionOptions options, ClusterConnection cluster) {
+        this.call = call;
+        this.flags = call.arguments();
+        this.options = options;
+        this.cluster = cluster;
+    }
+
+    static Command command() {
+        return Command.of(
+                        "apply",
+                        "",
+                        "Adds and changes tenants until they are as a file lists them.",
+                        ApplyCommand::run)
+                .explained(
+                        "The file is what tenant list -w json writes, or the same in YAML. A setting that it lacks stays. A missing tenant for which it shows keys or users serves nobody until tenant restore has filled it.")
+                .with(
+                        Flag.text("file", "The file, or - for standard input.").or('f'),
+                        Flag.bool("dry-run", "Only show the plan."),
+                        Flag.bool(
+                                "prune",
+                                "Delete the tenants that the file lacks, with their data. Asks first."),
+                        Flag.bool(
+                                "empty",
+                                "Add missing tenants empty, although the file shows that they had data."),
+                        TenantFlags.OVERCOMMIT,
+                        TenantCommands.YES)
+                .examples(
+                        "tenant list -w json > tenants.json",
+                        "tenant apply -f tenants.json --dry-run");
+    }
+
+    private static int run(Invocation call) {
+        if (Pool.of(call.arguments()) != null) {
+            throw new ToolUsageException(
+                    "tenant apply does not work in a pool; use tenant add and tenant set");
+        }
+        ConnectionOptions options = TenantCommands.options(call);
+        List<ListedTenant> listed = read(call);
+        try (ClusterConnection cluster = ClusterConnection.open(options)) {
+            try {
+                return new ApplyCommand(call, options, cluster).apply(listed);
+            } catch (StatusRuntimeException e) {
+                throw TenantCommands.explained(e, cluster);
+            }
+        }
+    }
+
+    private static List<ListedTenant> read(Invocation call) {
+        String file = call.arguments().text("file");
+        if (file.isEmpty()) {
+            throw new ToolUsageException("name the file with -f, or standard input with -f -");
+        }
+        try (UserText text = file.equals("-") ? null : UserText.open(Path.of(file))) {
+            return ListedTenant.read(text == null ? call.terminal().in() : text);
+        } catch (IOException e) {
+            throw new ToolUsageException(
+                    "cannot read "
+                            + Reasons.of(Path.of(file.equals("-") ? "standard input" : file), e));
+        }
+    }
+
+    private int apply(List<ListedTenant> listed) {
+        plan(listed);
+        boolean json = Form.of(flags) == Form.json;
+        if (!json) {
+            call.console().print(planText());
+        }
+        if (has(Action.await)) {
+            requireLevel();
+        }
+        if (!flags.isOn("dry-run")) {
+            confirmRemovals();
+            takeSteps();
+        }
+        errors.values().forEach(call.console()::error);
+        var result = new Result(flags.isOn("dry-run"), steps, unlisted, errors);
+        call.console().print(json ? JsonText.line(result) : summary());
+        return errors.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
+    }
+
+    private TenantsBlockingStub stub() {
+        return options.limited(TenantsGrpc.newBlockingStub(cluster.channel()));
+    }
+
+    private void plan(List<ListedTenant> listed) {
+        Map<String, TenantInfo> present = new TreeMap<>();
+        TenantFacts.residents(stub().listTenants(ListTenantsRequest.getDefaultInstance()))
+                .forEach(tenant -> present.put(tenant.getName(), tenant));
+        boolean overcommit = flags.isOn("overcommit");
+        for (ListedTenant tenant : listed) {
+            TenantInfo found = present.remove(tenant.name());
+            steps.add(
+                    found == null
+                            ? ApplyStep.adding(
+                                    tenant, tenant.hasData() && !flags.isOn("empty"), overcommit)
+                            : ApplyStep.changing(found, tenant, overcommit));
+        }
+        for (TenantInfo tenant : present.values()) {
+            if (flags.isOn("prune") && tenant.getPlace() == TenantPlace.HERE) {
+                steps.add(ApplyStep.removing(tenant));
+            } else {
+                unlisted.add(tenant.getName());
+            }
+        }
+        steps.removeIf(step -> step.action() == Action.change && step.changes().isEmpty());
+        steps.sort(Comparator.comparing(ApplyStep::action));
+    }
+
+    private boolean has(Action action) {
+        return steps.stream().anyMatch(step -> step.action() == action);
+    }
+
+    private void requireLevel() {
+        var version =
+                options.limited(AdminGrpc.newBlockingStub(cluster.channel()))
+                        .version(VersionRequest.getDefaultInstance());
+        if (version.getLevel() < AWAITING_LEVEL) {
+            throw new ToolFailure(
+                    "nothing was changed. A tenant can wait for its data only from level 8 on; run metastore upgrade finish, or give --empty");
+        }
+    }
+
+    private void confirmRemovals() {
+        List<String> doomed =
+                steps.stream()
+                        .filter(step -> step.action() == Action.remove)
+                        .map(step -> step.tenant() + " (" + step.changes().get(0).from() + ")")
+                        .toList();
+        if (!doomed.isEmpty()) {
+            TenantCommands.confirm(
+                    call, "This deletes for good: %s.".formatted(String.join(", ", doomed)));
+        }
+    }
+
+    /**
+     * A step may need a quota or a host name that a later one sets free, so those that are rejected
+     * get further turns.
+     */
+    private void takeSteps() {
+        List<ApplyStep> due = new ArrayList<>(steps);
+        Set<String> warnings = new LinkedHashSet<>();
+        for (boolean advanced = true; advanced; ) {
+            advanced = due.removeIf(step -> take(step, warnings));
+        }
+        warnings.forEach(warning -> call.console().error("warning: " + warning));
+    }
+
+    private boolean take(ApplyStep step, Set<String> warnings) {
+        try {
+            warnings.addAll(step.request().apply(stub()).getWarningsList());
+            errors.remove(step.tenant());
+            return true;
+        } catch (StatusRuntimeException e) {
+            if (!TenantCommands.isRejection(e)) {
+                throw new ToolFailure(
+                        "stopped at the tenant %s; run the command again: %s"
+                                .formatted(step.tenant(), cluster.failure(e).getMessage()),
+                        e);
+            }
+            String place = step.tenant() + (step.line() > 0 ? " in line " + step.line() : "");
+            errors.put(step.tenant(), place + ": " + e.getStatus().getDescription());
+            return false;
+        }
+    }
+
+    private String planText() {
+        var table = new TextTable("tenant", "action", "changes");
+        for (ApplyStep step : steps) {
+            String action =
+                    step.action() == Action.await ? "add, awaiting its data" : step.action().name();
+            List<String> changes = step.changes().stream().map(Change::toString).toList();
+            table.row(step.tenant(), action, changes.isEmpty() ? "" : changes.get(0));
+            changes.stream().skip(1).forEach(change -> table.row("", "", change));
+        }
+        return (steps.isEmpty() ? "" : table.toString())
+                + (has(Action.await)
+                        ? "A tenant that awaits its data serves nobody until metastore tenant restore has filled it. --empty adds it empty.\n"
+                        : "")
+                + (unlisted.isEmpty()
+                        ? ""
+                        : "Not in the file, and kept without --prune: %s.\n"
+                                .formatted(String.join(", ", unlisted)));
+    }
+
+    private String summary() {
+        if (steps.isEmpty()) {
+            return "Nothing differs.\n";
+        }
+        return flags.isOn("dry-run")
+                ? "Nothing was changed (--dry-run).\n"
+                : "Applied the plan for %d of %d tenants.\n"
+                        .formatted(steps.size() - errors.size(), steps.size());
+    }
+}
