@@ -1,0 +1,193 @@
+package io.metastore.operator.reconcile.cluster;
+
+import io.fabric8.kubernetes.api.model.Condition;
+import io.metastore.operator.api.ClusterStatus;
+import io.metastore.operator.api.MemberStatus;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.UpgradeFinish;
+import io.metastore.operator.manifest.OwnClients;
+import io.metastore.operator.member.MemberEntry;
+import io.metastore.operator.member.MemberReport;
+import io.metastore.operator.plan.Decision;
+import io.metastore.operator.plan.ImageVerdict;
+import io.metastore.operator.plan.Member;
+import io.metastore.operator.plan.ObservedState;
+import io.metastore.operator.reconcile.Conditions;
+import io.metastore.operator.reconcile.backup.BackupState;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the status of a cluster. */
+@ApplicationScoped
+public class StatusFactory {
+    private final Clock clock;
+
+    StatusFactory(Clock clock) {
+        this.clock = clock;
+    }
+
+    ClusterStatus status(
+            MetaStoreCluster cluster,
+            Observation observation,
+            Outcome outcome,
+            Surroundings around) {
+        BackupState backups = around.backups();
+        @Nullable ClusterStatus before = cluster.getStatus();
+        Long generation = cluster.getMetadata().getGeneration();
+        Conditions conditions =
+                new Conditions(clock, before == null ? null : before.conditions(), generation);
+        List<MemberStatus> members = members(observation);
+        Optional<Levels> levels = observation.levels();
+        List<Condition> all =
+                new ArrayList<>(of(outcome, observation.entries().isPresent(), conditions));
+        around.separation()
+                .map(
+                        own ->
+                                conditions.of(
+                                        OwnClients.CONDITION,
+                                        own.status(),
+                                        own.reason(),
+                                        own.message()))
+                .ifPresent(all::add);
+        all.add(of(observation.image().verdict(), conditions));
+        UpgradeFinish finish = cluster.getSpec().finishOrDefault();
+        levels.map(
+                        known ->
+                                conditions.of(
+                                        Levels.CONDITION,
+                                        known.isFinished(),
+                                        known.reason(),
+                                        known.message(finish)))
+                .ifPresent(all::add);
+        backups.continuous().ifPresent(backup -> all.add(conditions.of(backup.finding())));
+        backups.verified().ifPresent(verdict -> all.add(conditions.of(verdict.finding())));
+        around.site().findings().stream().map(conditions::of).forEach(all::add);
+        return new ClusterStatus(
+                generation,
+                observation.state().pods().size(),
+                (int) members.stream().filter(m -> m.healthy() && !m.learner()).count(),
+                observation.names().selector().entrySet().stream()
+                        .map(label -> label.getKey() + "=" + label.getValue())
+                        .sorted()
+                        .collect(Collectors.joining(",")),
+                clusterId(observation).orElse(before == null ? null : before.clusterId()),
+                oldestVersion(observation).orElse(null),
+                observation.image().image(),
+                levels.map(Levels::level).orElse(null),
+                levels.map(Levels::target).orElse(null),
+                levels.flatMap(Levels::since).map(Instant::toString).orElse(null),
+                members.stream()
+                        .filter(member -> member.role().equals("Leader"))
+                        .map(MemberStatus::name)
+                        .findFirst()
+                        .orElse(null),
+                outcome.text(),
+                backups.last().orElse(null),
+                backups.status().orElse(null),
+                around.site().standby().orElse(null),
+                around.site().tenants(),
+                members.isEmpty() && before != null ? silent(before) : members,
+                all);
+    }
+
+    static List<Condition> of(Outcome outcome, boolean quorum, Conditions conditions) {
+        boolean corrupt = outcome.reason().equals(Decision.Reason.Corrupt.name());
+        boolean available = quorum && !corrupt;
+        String fine =
+                outcome.isSettled() ? outcome.text() : "a majority of the members is available";
+        return List.of(
+                conditions.of(
+                        Conditions.AVAILABLE,
+                        available,
+                        available ? "QuorumServes" : corrupt ? outcome.reason() : "NoQuorum",
+                        available ? fine : outcome.text()),
+                conditions.of(
+                        Conditions.PROGRESSING,
+                        outcome.progresses(),
+                        outcome.reason(),
+                        outcome.text()),
+                conditions.of(
+                        Conditions.DEGRADED,
+                        outcome.isDegraded(),
+                        outcome.isDegraded() ? outcome.reason() : "AsWanted",
+                        outcome.isDegraded() ? outcome.text() : ""));
+    }
+
+    private static Condition of(ImageVerdict image, Conditions conditions) {
+        String status =
+                switch (image.stage()) {
+                    case Accepted -> "True";
+                    case Checking -> "Unknown";
+                    case Rejected -> "False";
+                };
+        return conditions.of(ImageChoice.CONDITION, status, image.stage().name(), image.text());
+    }
+
+    /** Without a quorum, the status keeps the last known members. */
+    private static @Nullable List<MemberStatus> silent(ClusterStatus before) {
+        return before.members() == null
+                ? null
+                : before.members().stream()
+                        .map(
+                                m ->
+                                        new MemberStatus(
+                                                m.id(),
+                                                m.name(),
+                                                m.pod(),
+                                                "Unknown",
+                                                m.learner(),
+                                                false,
+                                                m.version(),
+                                                m.dbSize()))
+                        .toList();
+    }
+
+    private static Optional<String> clusterId(Observation observation) {
+        return observation.reports().values().stream()
+                .map(report -> Long.toHexString(report.clusterId()))
+                .findFirst();
+    }
+
+    private static Optional<String> oldestVersion(Observation observation) {
+        return observation.reports().values().stream()
+                .map(MemberReport::version)
+                .min(Comparator.naturalOrder());
+    }
+
+    private static List<MemberStatus> members(Observation observation) {
+        return observation.entries().orElse(List.of()).stream()
+                .map(entry -> member(observation, entry))
+                .sorted(Comparator.comparing(member -> String.valueOf(member.pod())))
+                .toList();
+    }
+
+    private static MemberStatus member(Observation observation, MemberEntry entry) {
+        ObservedState state = observation.state();
+        Member member = Observations.member(entry, observation.names());
+        int ordinal = member.ordinal();
+        Optional<MemberReport> report =
+                Optional.ofNullable(observation.reports().get(ordinal))
+                        .filter(r -> r.memberId() == entry.id());
+        boolean healthy = state.isHealthy(member);
+        String role =
+                entry.learner()
+                        ? "Learner"
+                        : !healthy ? "Unknown" : state.isLeader(member) ? "Leader" : "Follower";
+        return new MemberStatus(
+                Long.toHexString(entry.id()),
+                entry.name(),
+                ordinal == Member.FOREIGN ? null : observation.names().pod(ordinal),
+                role,
+                entry.learner(),
+                healthy,
+                report.map(MemberReport::version).orElse(null),
+                report.map(MemberReport::stateBytes).orElse(null));
+    }
+}

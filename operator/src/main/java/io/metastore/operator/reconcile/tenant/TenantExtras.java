@@ -1,0 +1,165 @@
+package io.metastore.operator.reconcile.tenant;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.api.MetaStoreTenant;
+import io.metastore.operator.manifest.BackupAgents;
+import io.metastore.operator.manifest.DataStore;
+import io.metastore.operator.manifest.Images;
+import io.metastore.operator.manifest.Names;
+import io.metastore.operator.manifest.TenantAddress;
+import io.metastore.operator.reconcile.backup.AgentObserver;
+import io.metastore.operator.reconcile.backup.BackupState;
+import io.metastore.operator.reconcile.backup.BackupVerifier;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.net.HttpURLConnection;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What a tenant can have besides its secret: a continuous backup, and a DataStore for Kamaji. */
+@ApplicationScoped
+public class TenantExtras {
+    /** The deletion of a namespace reaches its tenants at most this long after its secrets. */
+    private static final Duration NAMESPACE_LAG_MAX = Duration.ofMinutes(1);
+
+    private final KubernetesClient client;
+    private final Clock clock;
+    private final Images images;
+    private final AgentObserver agents;
+    private final BackupVerifier verifier;
+
+    public TenantExtras(KubernetesClient client, Images images, Clock clock) {
+        this.client = client;
+        this.clock = clock;
+        this.images = images;
+        this.agents = new AgentObserver(client, clock);
+        this.verifier = new BackupVerifier(client, images, clock);
+    }
+
+    /** The agent runs in the tenant's namespace, with the tenant's own secret. */
+    void startAgent(MetaStoreCluster standIn, TenantAddress address) {
+        if (standIn.getSpec().backup() != null) {
+            apply(BackupAgents.deployment(standIn, images, address.url()));
+        }
+    }
+
+    /** Also verifies the backup, or removes its agent. Neither needs the cluster. */
+    BackupState backup(MetaStoreCluster standIn) {
+        if (standIn.getSpec().backup() == null && standIn.getStatus().backup() != null) {
+            Names own = Names.of(standIn);
+            client.apps()
+                    .deployments()
+                    .inNamespace(own.namespace())
+                    .withName(own.backupAgent())
+                    .delete();
+        }
+        Optional<BackupState.Continuous> continuous = agents.observe(standIn);
+        return new BackupState(
+                Optional.empty(),
+                continuous,
+                verifier.keep(standIn, continuous.map(BackupState.Continuous::status)));
+    }
+
+    /**
+     * Also makes its secrets outlast their namespace, because Kamaji needs them to delete a control
+     * plane.
+     */
+    void keepDataStore(MetaStoreTenant tenant, DataStore wanted) {
+        String name = wanted.getMetadata().getName();
+        DataStore present = client.resources(DataStore.class).withName(name).get();
+        if (present != null
+                && !Names.MANAGER.equals(
+                        present.getMetadata().getLabels().get(Names.MANAGED_BY_LABEL))) {
+            throw new TenantObstacle(
+                    "Failed",
+                    "the DataStore %s does not belong to this tenant; delete it".formatted(name));
+        }
+        if (present != null) {
+            present.secrets().stream()
+                    .filter(secret -> !wanted.secrets().contains(secret))
+                    .forEach(secret -> hold(tenant, secret, false));
+        }
+        try {
+            apply(wanted);
+        } catch (KubernetesClientException e) {
+            throw e.getCode() == HttpURLConnection.HTTP_NOT_FOUND
+                    ? new TenantObstacle("KamajiMissing", "spec.kamaji needs Kamaji; install it")
+                    : e;
+        }
+        // The status has the name first, so that a deletion never misses a finalizer.
+        if (name.equals(tenant.statusOrNone().dataStore())) {
+            wanted.secrets().forEach(secret -> hold(tenant, secret, true));
+        }
+    }
+
+    /**
+     * Deletes the one in the status, and lets its secrets go. Throws while a control plane uses it.
+     */
+    void deleteDataStore(MetaStoreTenant tenant) {
+        String name = tenant.statusOrNone().dataStore();
+        if (name == null) {
+            return;
+        }
+        DataStore present = client.resources(DataStore.class).withName(name).get();
+        if (present != null && !present.users().isEmpty()) {
+            throw new TenantObstacle(
+                    "DataStoreInUse",
+                    "Kamaji uses the DataStore %s; delete the control planes %s first"
+                            .formatted(name, present.users()));
+        }
+        List<String> secrets = present == null ? DataStore.secretsOf(tenant) : present.secrets();
+        secrets.forEach(secret -> hold(tenant, secret, false));
+        client.resources(DataStore.class).withName(name).delete();
+    }
+
+    /**
+     * Sets or removes the tenant's finalizer. A secret that was deleted without the tenant is to be
+     * replaced.
+     */
+    private void hold(MetaStoreTenant tenant, String name, boolean wanted) {
+        Secret secret =
+                client.secrets()
+                        .inNamespace(tenant.getMetadata().getNamespace())
+                        .withName(name)
+                        .get();
+        if (secret == null) {
+            return;
+        }
+        String deleted = secret.getMetadata().getDeletionTimestamp();
+        boolean held =
+                wanted
+                        && (deleted == null
+                                || Instant.parse(deleted)
+                                        .plus(NAMESPACE_LAG_MAX)
+                                        .isAfter(clock.instant()));
+        String finalizer = "metastore.io/kamaji-" + tenant.getMetadata().getName();
+        if (held
+                ? deleted == null && secret.addFinalizer(finalizer)
+                : secret.removeFinalizer(finalizer)) {
+            var metadata =
+                    Map.of(
+                            "finalizers",
+                            secret.getFinalizers(),
+                            "resourceVersion",
+                            secret.getMetadata().getResourceVersion());
+            client.resource(secret)
+                    .patch(
+                            PatchContext.of(PatchType.JSON_MERGE),
+                            Serialization.asJson(Map.of("metadata", metadata)));
+        }
+    }
+
+    private <T extends HasMetadata> void apply(T manifest) {
+        client.resource(manifest).fieldManager(Names.MANAGER).forceConflicts().serverSideApply();
+    }
+}
