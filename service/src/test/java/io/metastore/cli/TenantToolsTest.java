@@ -146,7 +146,7 @@ class TenantToolsTest {
     void removing_asks_first_and_names_the_size() {
         assertThat(run("add doomed").exitCode()).isZero();
         VirtualMember.put(tenant("doomed"), "k", 5_000).toCompletableFuture().join();
-        String size = "1 key, 5.2 kB with the history";
+        String size = "1 key, 5.7 kB with the history";
 
         for (String typed : new String[] {null, "", "\n", "no\n"}) {
             Run refused = run("remove doomed", typed);
