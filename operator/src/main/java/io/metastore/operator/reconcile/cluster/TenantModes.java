@@ -45,14 +45,14 @@ record TenantModes(TenantCalls calls) {
     }
 
     /**
-     * @param primary whether the cluster itself takes writes
+     * @param primary false in a standby, where neither state is a reason for a warning
      */
     static Finding finding(TenantNumbers tenants, boolean primary) {
         String text =
                 "of %d tenants, %d are standbys and %d wait for their data; metastore tenant list names them"
                         .formatted(tenants.total(), tenants.standbys(), tenants.awaitingData());
         if (tenants.awaitingData() > 0) {
-            return Finding.fails(CONDITION, "AwaitingData", text);
+            return new Finding(CONDITION, "False", "AwaitingData", text, primary);
         }
         return tenants.standbys() > 0
                 ? new Finding(CONDITION, "False", "Standbys", text, primary)

@@ -242,7 +242,8 @@ final class StandbyTest extends ReconcilerFixture {
         followWithATenant(8);
 
         assertThat(cluster.getStatus().tenants()).isEqualTo(new TenantNumbers(2, 1, 1));
-        assertThat(eventReasons()).containsOnlyOnce("AwaitingData");
+        assertThat(conditionOf("TenantsWritable").getReason()).isEqualTo("AwaitingData");
+        assertThat(eventReasons()).as("a first copy looks the same").doesNotContain("AwaitingData");
     }
 
     @Test
