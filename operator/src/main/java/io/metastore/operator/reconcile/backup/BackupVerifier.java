@@ -20,7 +20,6 @@ import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.JobState;
 import io.metastore.operator.reconcile.JobTroubles;
-import io.metastore.operator.reconcile.cluster.Observations;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -170,7 +169,7 @@ public final class BackupVerifier {
     }
 
     private static String template(Job job) {
-        return Observations.template(job.getMetadata());
+        return job.getMetadata().getAnnotations().getOrDefault(Names.TEMPLATE_ANNOTATION, "");
     }
 
     private Resource<Job> job(MetaStoreCluster cluster) {
