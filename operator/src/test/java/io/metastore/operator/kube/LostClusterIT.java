@@ -2,12 +2,12 @@ package io.metastore.operator.kube;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
@@ -197,7 +197,7 @@ final class LostClusterIT {
                 "spec: {whenDeleted: Retain}");
 
         awaitReady("t7", "AwaitingData");
-        assertThatThrownBy(() -> hash("t7")).hasMessageContaining("waits for its data");
+        lab.await("the reason", () -> refusal("t7").contains("waits for its data"));
         lab.await(
                 "the number",
                 () -> new TenantNumbers(20, 0, 1).equals(lab.status(CLUSTER).tenants()));
@@ -382,6 +382,15 @@ final class LostClusterIT {
 
     private static void put(String name, String key) {
         Kv.put(channel(secrets.get(name)), key, name);
+    }
+
+    /** Fails if the tenant responds. A member that does not know it yet ends the handshake. */
+    private static String refusal(String name) {
+        try {
+            throw new AssertionError(name + " has served " + hash(name));
+        } catch (StatusRuntimeException e) {
+            return String.valueOf(e.getMessage());
+        }
     }
 
     private static Map<String, String> hashes() {
