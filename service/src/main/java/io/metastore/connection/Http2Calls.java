@@ -12,6 +12,7 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.util.AsciiString;
 import java.util.Map;
 
 /**
@@ -98,7 +99,7 @@ final class Http2Calls extends Http2FrameListenerDecorator {
         guard.allow(bytes);
         http2.connection().stream(id).setProperty(headerBytes, bytes);
         CharSequence authority = headers.authority();
-        if (authority != null && !authority.equals(readableAuthority)) {
+        if (authority != null && !AsciiString.contentEquals(authority, readableAuthority)) {
             if (RequestedHost.isReadable(authority)) {
                 readableAuthority = authority;
             } else {

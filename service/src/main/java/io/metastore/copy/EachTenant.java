@@ -70,9 +70,7 @@ public final class EachTenant implements Health, AutoCloseable {
         /** Learns of each list. Returns false if the tenants are not to be visited now. */
         boolean listed(TenantRoll roll) throws IOException;
 
-        /**
-         * @param tenant where it is read
-         */
+        /** Begins the job of the tenant that is read at this site. */
         Job begin(String name, Site tenant, AgentLog log);
     }
 
@@ -217,7 +215,7 @@ public final class EachTenant implements Health, AutoCloseable {
             }
             // An older member does not tell whether leases, users or indexes have changed.
             if (tenant.getChangedIndex() == 0
-                    || !tenant.equals(slot.copied)
+                    || !Objects.equals(tenant, slot.copied)
                     || !slot.job.idle(now.getListedMillis())) {
                 slot.copied = null;
                 due.add(slot);
@@ -282,7 +280,10 @@ public final class EachTenant implements Health, AutoCloseable {
         slot.busy = true;
         longVisits += mayTakeLong ? 1 : 0;
         return new Visit(
-                slot, slot.listed, !flushing && !slot.listed.equals(slot.copied), mayTakeLong);
+                slot,
+                slot.listed,
+                !flushing && !Objects.equals(slot.listed, slot.copied),
+                mayTakeLong);
     }
 
     private void carryOut(Visit visit) {
@@ -303,7 +304,7 @@ public final class EachTenant implements Health, AutoCloseable {
         slot.busy = false;
         longVisits -= visit.mayTakeLong() ? 1 : 0;
         slot.copied =
-                complete && (visit.changed() || visit.tenant().equals(slot.copied))
+                complete && (visit.changed() || Objects.equals(visit.tenant(), slot.copied))
                         ? visit.tenant()
                         : null;
         slot.failure = failure;

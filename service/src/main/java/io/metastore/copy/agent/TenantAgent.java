@@ -27,6 +27,7 @@ import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -193,7 +194,7 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
         if (moment.base() != null) {
             writer.useBase(moment.base());
         }
-        if (moment.base() != null || !tenant.getSettings().equals(recorded)) {
+        if (moment.base() != null || !Objects.equals(tenant.getSettings(), recorded)) {
             recorded = tenant.getSettings();
             mark.setRoll(Rolls.changes(null, TenantRoll.newBuilder().addTenants(tenant).build()));
         }

@@ -196,7 +196,7 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
                     state == null
                             ? copy != null && !TenantFacts.isPrimary(copy)
                             : state.getMode() != Mode.PRIMARY;
-            if (closed && changed && !tenant.getSettings().equals(copied)) {
+            if (closed && changed && !Objects.equals(tenant.getSettings(), copied)) {
                 target.another()
                         .call(
                                 TenantsGrpc.getSetTenantMethod(),
