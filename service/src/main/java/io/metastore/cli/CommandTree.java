@@ -14,27 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** All commands. As in etcd, the server starts if the first argument is a flag. */
-final class CommandTree {
-    private final Console console;
-    private final NodeRunner runner;
-    private final ToolContext tools;
-    private final Map<String, String> environment;
-
-    /**
-     * @param environment environment variables for the tools' flags
-     */
-    CommandTree(
+/**
+ * All commands. As in etcd, the server starts if the first argument is a flag.
+ * 
+ * @param environment environment variables for the tools' flags
+ */
+record CommandTree(
             Console console,
             NodeRunner runner,
             ToolContext tools,
             Map<String, String> environment) {
-        this.console = console;
-        this.runner = runner;
-        this.tools = tools;
-        this.environment = environment;
-    }
-
     /** Runs a command and returns its exit code. */
     int run(List<String> arguments) {
         try {

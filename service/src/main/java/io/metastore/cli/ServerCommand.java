@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 
 /** Runs a member of a cluster. */
-final class ServerCommand {
+record ServerCommand(Console console, NodeRunner runner) {
     static final String NAME = "server";
 
     private static final Set<String> VERSION = Set.of("--version", "-version", "--version=true");
@@ -25,13 +25,7 @@ final class ServerCommand {
     private static final Logger LOG = Logger.getLogger(ServerCommand.class);
     private static final Pattern JSON = Pattern.compile("-log-format[= ]json|-logger[= ]zap");
 
-    private final Console console;
-    private final NodeRunner runner;
 
-    ServerCommand(Console console, NodeRunner runner) {
-        this.console = console;
-        this.runner = runner;
-    }
 
     /**
      * Runs it until it is stopped. The flags follow Go's rules.

@@ -13,13 +13,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The newest version of each live key. A read costs one lookup, or one scan that stops early. */
-final class LatestVersions implements Versions {
-    private final View view;
-
-    LatestVersions(View view) {
-        this.view = view;
-    }
-
+record LatestVersions(View view) implements Versions {
     @Nullable KeyValue get(ByteString key) {
         return get(key.toByteArray());
     }

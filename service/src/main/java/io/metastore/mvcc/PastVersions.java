@@ -13,15 +13,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** The version of each key at a past revision, found through INDEX. */
-final class PastVersions implements Versions {
-    private final View view;
-    private final long revision;
-
-    PastVersions(View view, long revision) {
-        this.view = view;
-        this.revision = revision;
-    }
-
+record PastVersions(View view, long revision) implements Versions {
     @Override
     public void visit(KeyRange range, Direction direction, Predicate<KeyValue> visitor) {
         if (range.isEmpty()) {

@@ -20,33 +20,16 @@ import java.util.function.Supplier;
 /**
  * Answers everything that other processes send to the peer port, besides Raft itself: entries for
  * the leader's log, and the requests of {@link PeerRequestSender}. Transport threads; never blocks.
+ * 
+ * @param progress returns what this member says about itself
  */
-final class PeerRequestHandler implements PeerHandler {
-    private final Supplier<ProgressResponse> progress;
-    private final LeaderLog log;
-    private final MembershipController membership;
-    private final Node node;
-    private final RemoteRequests remote;
-    private final AutoRepair repair;
-
-    /**
-     * @param progress returns what this member says about itself
-     */
-    PeerRequestHandler(
+record PeerRequestHandler(
             Supplier<ProgressResponse> progress,
             LeaderLog log,
             MembershipController membership,
             Node node,
             RemoteRequests remote,
-            AutoRepair repair) {
-        this.progress = progress;
-        this.log = log;
-        this.membership = membership;
-        this.node = node;
-        this.remote = remote;
-        this.repair = repair;
-    }
-
+            AutoRepair repair) implements PeerHandler {
     @Override
     public CompletionStage<byte[]> handleAsLeader(byte[] entry) {
         return log.appendForwarded(entry);

@@ -8,29 +8,13 @@ import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.state.Replica;
 
 /** Informs the other parts of a node about changes in the replicated state. */
-final class StateReactions implements Replica.Listener {
-    private final SpaceGuards space;
-    private final Compaction compaction;
-    private final MembershipController membership;
-    private final LeaseExpirer leases;
-    private final Tenants tenants;
-    private final NodeEnvironment environment;
-
-    StateReactions(
+record StateReactions(
             SpaceGuards space,
             Compaction compaction,
             MembershipController membership,
             LeaseExpirer leases,
             Tenants tenants,
-            NodeEnvironment environment) {
-        this.space = space;
-        this.compaction = compaction;
-        this.membership = membership;
-        this.leases = leases;
-        this.tenants = tenants;
-        this.environment = environment;
-    }
-
+            NodeEnvironment environment) implements Replica.Listener {
     @Override
     public void applied(int entryBytes) {
         space.applied(entryBytes);

@@ -19,7 +19,7 @@ import io.metastore.cli.tool.ToolUsageException;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Checks the flags of each kind of load, before anything connects. */
-final class Loads {
+record Loads(Arguments flags, ToolContext context) {
     private static final int KEY_BYTES_MAX = 4096;
     private static final int WATCHERS_MAX = 1_000_000;
 
@@ -29,13 +29,7 @@ final class Loads {
         Workload on(LoadContext connected);
     }
 
-    private final Arguments flags;
-    private final ToolContext context;
 
-    Loads(Arguments flags, ToolContext context) {
-        this.flags = flags;
-        this.context = context;
-    }
 
     Plan put() {
         Keys keys = keys("key-space");

@@ -13,15 +13,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Reads the changes of all keys with a prefix. Any thread. */
-final class ChangeReader {
+record ChangeReader(HistoryReader history) {
     /** Revisions that one page looks through, whatever keys they changed. */
     static final int REVISIONS_MAX = 10_000;
 
-    private final HistoryReader history;
 
-    ChangeReader(HistoryReader history) {
-        this.history = history;
-    }
 
     /**
      * @param state the state up to which changes are shown

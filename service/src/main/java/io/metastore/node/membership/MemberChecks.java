@@ -9,17 +9,7 @@ import java.util.Optional;
  * Rejects, by etcd's rules, changes of the member list that could cost the cluster its majority.
  * Any thread.
  */
-final class MemberChecks {
-    private final ClusterView cluster;
-    private final PeerHealth health;
-    private final ReconfigurationRules rules;
-
-    MemberChecks(ClusterView cluster, PeerHealth health, ReconfigurationRules rules) {
-        this.cluster = cluster;
-        this.health = health;
-        this.rules = rules;
-    }
-
+record MemberChecks(ClusterView cluster, PeerHealth health, ReconfigurationRules rules) {
     int learnersMax() {
         return rules.learnersMax();
     }

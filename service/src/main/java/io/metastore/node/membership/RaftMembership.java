@@ -10,19 +10,11 @@ import java.util.concurrent.CompletionStage;
  * knows, so other members ask it. Stages never fail: without a reliable answer they complete with
  * one that is not settled. Any thread.
  */
-final class RaftMembership {
+record RaftMembership(ClusterView cluster, Consensus consensus, PeerRequestSender requests) {
     private static final RaftMembershipResponse UNSETTLED =
             RaftMembershipResponse.getDefaultInstance();
 
-    private final ClusterView cluster;
-    private final Consensus consensus;
-    private final PeerRequestSender requests;
 
-    RaftMembership(ClusterView cluster, Consensus consensus, PeerRequestSender requests) {
-        this.cluster = cluster;
-        this.consensus = consensus;
-        this.requests = requests;
-    }
 
     /** What this member knows; settled only while it leads. */
     CompletionStage<RaftMembershipResponse> known(long memberId) {

@@ -19,13 +19,7 @@ import java.util.concurrent.CompletionStage;
  * the name of the request. So the lease itself shows every member that it has been granted, and
  * nothing else has to be remembered. Any thread.
  */
-final class RepeatableGrants {
-    private final LeaseService leases;
-
-    RepeatableGrants(LeaseService leases) {
-        this.leases = leases;
-    }
-
+record RepeatableGrants(LeaseService leases) {
     /**
      * A lease.
      *

@@ -18,15 +18,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Reads one page of a list. Any thread. */
-final class PageReader {
-    private final BrowseService browse;
-    private final KvService kv;
-
-    PageReader(BrowseService browse, KvService kv) {
-        this.browse = browse;
-        this.kv = kv;
-    }
-
+record PageReader(BrowseService browse, KvService kv) {
     CompletionStage<Level> read(ListRequest request, Caller caller) {
         CompletionStage<Level> page =
                 request.descending() ? descending(request, caller) : ascending(request, caller);

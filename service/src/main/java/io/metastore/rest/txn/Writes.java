@@ -13,17 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Carries out txns. Those with an Idempotency-Key can be sent again and happen once. */
-final class Writes {
+record Writes(KvService kv, RepeatableWrites repeatable) {
     /** Keys of this interface never meet the request ids of others. */
     private static final String CLIENT = "http";
 
-    private final KvService kv;
-    private final RepeatableWrites repeatable;
 
-    Writes(KvService kv, RepeatableWrites repeatable) {
-        this.kv = kv;
-        this.repeatable = repeatable;
-    }
 
     CompletionStage<Answer> txn(TxnRequest txn, Call call) {
         String key = call.idempotencyKey();

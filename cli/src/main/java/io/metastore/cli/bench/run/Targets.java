@@ -17,13 +17,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the members that receive the load, and checks that they respond. */
-final class Targets {
-    private final ConnectionOptions options;
-
-    Targets(ConnectionOptions options) {
-        this.options = options;
-    }
-
+record Targets(ConnectionOptions options) {
     /**
      * Finds the members.
      *
