@@ -22,6 +22,20 @@ public final class RoleCommands {
     private RoleCommands() {}
 
     public static Command command() {
+Command grantPermission = Command.of(
+                                "grant-permission",
+                                "<role> <read|write|readwrite> <key> [endkey]",
+                                "Allows a role to use a key or a range of keys.",
+                                RoleCommands::grant)
+                        .with(PermissionRange.FLAGS)
+                        .examples("role grant-permission app readwrite /app/ --prefix");
+Command revokePermission = Command.of(
+                                "revoke-permission",
+                                "<role> <key> [endkey]",
+                                "Takes a permission from a role.",
+                                RoleCommands::revoke)
+                        .with(PermissionRange.FLAGS)
+                        .examples("role revoke-permission app /app/ --prefix");
         return Command.group(
                 "role",
                 "Manages roles and their permissions.",
@@ -29,20 +43,8 @@ public final class RoleCommands {
                 Command.of("delete", "<role>", "Deletes a role.", RoleCommands::delete),
                 Command.of("get", "<role>", "Shows the permissions of a role.", RoleCommands::get),
                 Command.of("list", "", "Lists all roles.", RoleCommands::list),
-                Command.of(
-                                "grant-permission",
-                                "<role> <read|write|readwrite> <key> [endkey]",
-                                "Allows a role to use a key or a range of keys.",
-                                RoleCommands::grant)
-                        .with(PermissionRange.FLAGS)
-                        .examples("role grant-permission app readwrite /app/ --prefix"),
-                Command.of(
-                                "revoke-permission",
-                                "<role> <key> [endkey]",
-                                "Takes a permission from a role.",
-                                RoleCommands::revoke)
-                        .with(PermissionRange.FLAGS)
-                        .examples("role revoke-permission app /app/ --prefix"));
+                grantPermission,
+                revokePermission);
     }
 
     private static AuthBlockingStub stub(Invocation call) {

@@ -29,15 +29,27 @@ public final class UserCommands {
     private UserCommands() {}
 
     public static Command command() {
-        return Command.group(
-                "user",
-                "Manages users.",
-                Command.of("add", "<name[:password]>", "Creates a user.", UserCommands::add)
+Command add = Command.of("add", "<name[:password]>", "Creates a user.", UserCommands::add)
                         .with(
                                 NewPassword.INTERACTIVE,
                                 Flag.text("new-user-password", "", "The password of the user."),
                                 Flag.bool("no-password", "The user signs in with a certificate."))
-                        .examples("user add alice", "user add machine --no-password"),
+                        .examples("user add alice", "user add machine --no-password");
+Command grantRole = Command.of(
+                                "grant-role",
+                                "<name> <role>",
+                                "Gives a role to a user.",
+                                UserCommands::grantRole)
+                        .examples("user grant-role alice app");
+Command revokeRole = Command.of(
+                        "revoke-role",
+                        "<name> <role>",
+                        "Takes a role from a user.",
+                        UserCommands::revokeRole);
+        return Command.group(
+                "user",
+                "Manages users.",
+                add,
                 Command.of("delete", "<name>", "Deletes a user.", UserCommands::delete),
                 Command.of("get", "<name>", "Shows the roles of a user.", UserCommands::get)
                         .with(Flag.bool("detail", "Show the permissions of the roles too.")),
@@ -45,17 +57,8 @@ public final class UserCommands {
                 RightsCommand.command(),
                 Command.of("passwd", "<name>", "Changes a password.", UserCommands::changePassword)
                         .with(NewPassword.INTERACTIVE),
-                Command.of(
-                                "grant-role",
-                                "<name> <role>",
-                                "Gives a role to a user.",
-                                UserCommands::grantRole)
-                        .examples("user grant-role alice app"),
-                Command.of(
-                        "revoke-role",
-                        "<name> <role>",
-                        "Takes a role from a user.",
-                        UserCommands::revokeRole));
+                grantRole,
+                revokeRole);
     }
 
     private static AuthBlockingStub stub(Invocation call) {

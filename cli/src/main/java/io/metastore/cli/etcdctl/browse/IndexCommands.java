@@ -43,10 +43,7 @@ public final class IndexCommands {
     private IndexCommands() {}
 
     public static Command command() {
-        return Command.group(
-                        "index",
-                        "Manages indexes, which make find fast.",
-                        Command.of(
+Command add = Command.of(
                                         "add",
                                         "<name>",
                                         "Adds an index of one field.",
@@ -61,19 +58,25 @@ public final class IndexCommands {
                                 .examples(
                                         "index add by-node --prefix /registry/pods/ --field spec.nodeName",
                                         "# For find -l app=web:",
-                                        "index add by-app --prefix /registry/pods/ --field metadata.labels.app"),
-                        Command.of(
+                                        "index add by-app --prefix /registry/pods/ --field metadata.labels.app");
+Command list = Command.of(
                                         "list",
                                         "",
                                         "Lists the indexes, with their state at the member that responds.",
                                         IndexCommands::list)
-                                .examples("index list", "index list -w json"),
-                        Command.of(
+                                .examples("index list", "index list -w json");
+Command remove = Command.of(
                                         "remove",
                                         "<name>",
                                         "Removes an index. No key changes.",
                                         IndexCommands::remove)
-                                .examples("index remove by-node"))
+                                .examples("index remove by-node");
+        return Command.group(
+                        "index",
+                        "Manages indexes, which make find fast.",
+                        add,
+                        list,
+                        remove)
                 .explained(ABOUT);
     }
 

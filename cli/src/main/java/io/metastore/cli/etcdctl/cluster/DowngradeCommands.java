@@ -16,27 +16,30 @@ public final class DowngradeCommands {
     private DowngradeCommands() {}
 
     public static Command command() {
-        return Command.group(
-                "downgrade",
-                "Prepares a cluster of etcd for an earlier minor version. MetaStore refuses it.",
-                Command.of(
+Command validate = Command.of(
                                 "validate",
                                 "<version>",
                                 "Checks whether the cluster can change to an earlier version.",
                                 call -> send(call, DowngradeAction.VALIDATE, version(call)))
-                        .examples("downgrade validate 3.6"),
-                Command.of(
+                        .examples("downgrade validate 3.6");
+Command enable = Command.of(
                                 "enable",
                                 "<version>",
                                 "Starts a downgrade. Replace the programs of the members afterwards,"
                                         + " one after the other.",
                                 call -> send(call, DowngradeAction.ENABLE, version(call)))
-                        .examples("downgrade enable 3.6"),
-                Command.of(
+                        .examples("downgrade enable 3.6");
+Command cancel = Command.of(
                         "cancel",
                         "",
                         "Cancels a downgrade that has been enabled.",
-                        call -> send(call, DowngradeAction.CANCEL, "")));
+                        call -> send(call, DowngradeAction.CANCEL, ""));
+        return Command.group(
+                "downgrade",
+                "Prepares a cluster of etcd for an earlier minor version. MetaStore refuses it.",
+                validate,
+                enable,
+                cancel);
     }
 
     private static String version(Invocation call) {

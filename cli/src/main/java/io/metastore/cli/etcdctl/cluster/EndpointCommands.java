@@ -46,10 +46,7 @@ public final class EndpointCommands {
                     report -> json(report, "HashKV"));
 
     public static Command command() {
-        return Command.group(
-                        "endpoint",
-                        "Shows the status, health and data hash of members.",
-                        Command.of(
+Command status = Command.of(
                                         "status",
                                         "",
                                         "Shows each member's role, Raft term and index, database size and errors.",
@@ -58,9 +55,8 @@ public final class EndpointCommands {
 """
 The version is that of etcd's interface. As metastore, the command adds MetaStore's own version and the level of the cluster; see metastore upgrade --help.
 Further columns show a snapshot that is being sent, priorities for the lead other than 1, and the modes of a standby.""")
-                                .examples("endpoint status --cluster -w table"),
-                        EndpointHealthCommand.command(),
-                        Command.of(
+                                .examples("endpoint status --cluster -w table");
+Command hashkv = Command.of(
                                         "hashkv",
                                         "",
                                         "Shows the hash of each member's history up to a revision.",
@@ -72,7 +68,13 @@ Further columns show a snapshot that is being sent, priorities for the lead othe
                                                 "rev",
                                                 0,
                                                 "Hash the history up to this revision; 0 means each member's latest."))
-                                .examples("endpoint hashkv --cluster --rev 1000 -w table"))
+                                .examples("endpoint hashkv --cluster --rev 1000 -w table");
+        return Command.group(
+                        "endpoint",
+                        "Shows the status, health and data hash of members.",
+                        status,
+                        EndpointHealthCommand.command(),
+                        hashkv)
                 .with(Members.CLUSTER);
     }
 

@@ -41,24 +41,26 @@ public final class SettingsCommands {
     private SettingsCommands() {}
 
     public static Command settings() {
-        return Command.group(
-                "settings",
-                "Shows settings of members, and changes them without a restart.",
-                Command.of(
+Command show = Command.of(
                                 "show",
                                 "",
                                 "Shows the settings in effect that do not have their defaults.",
                                 SettingsCommands::show)
                         .with(Members.CLUSTER)
-                        .examples("settings show", "settings show --cluster -w json"),
-                Command.of(
+                        .examples("settings show", "settings show --cluster -w json");
+Command reload = Command.of(
                                 "reload",
                                 "",
                                 "Lets members read their configuration files again.",
                                 SettingsCommands::reload)
                         .explained(RELOAD)
                         .with(Members.CLUSTER)
-                        .examples("settings reload", "settings reload --cluster -w json"));
+                        .examples("settings reload", "settings reload --cluster -w json");
+        return Command.group(
+                "settings",
+                "Shows settings of members, and changes them without a restart.",
+                show,
+                reload);
     }
 
     public static Command logLevel() {

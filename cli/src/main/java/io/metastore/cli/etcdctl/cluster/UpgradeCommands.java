@@ -40,18 +40,15 @@ public final class UpgradeCommands {
     private UpgradeCommands() {}
 
     public static Command command() {
-        return Command.group(
-                        NAME,
-                        "Shows and finishes an upgrade of MetaStore.",
-                        Command.of(
+Command status = Command.of(
                                         "status",
                                         "",
                                         "Shows the programs of all members, the level of the"
                                                 + " cluster and the next step.",
                                         UpgradeCommands::status)
                                 .explained(STATUS)
-                                .examples("upgrade status", "upgrade status -w json"),
-                        Command.of(
+                                .examples("upgrade status", "upgrade status -w json");
+Command finish = Command.of(
                                         "finish",
                                         "",
                                         "Raises the level of the cluster to that of its new"
@@ -59,7 +56,12 @@ public final class UpgradeCommands {
                                         UpgradeCommands::finish)
                                 .explained(FINISH)
                                 .with(Flag.bool("yes", "Finish without a question.").or('y'))
-                                .examples("upgrade finish", "upgrade finish --user root --yes"))
+                                .examples("upgrade finish", "upgrade finish --user root --yes");
+        return Command.group(
+                        NAME,
+                        "Shows and finishes an upgrade of MetaStore.",
+                        status,
+                        finish)
                 .explained(STEPS);
     }
 

@@ -31,10 +31,7 @@ public final class ContextCommands {
     private ContextCommands() {}
 
     public static Command command() {
-        return Command.group(
-                "context",
-                "Stores connections to clusters under short names.",
-                Command.of(
+Command add = Command.of(
                                 "add",
                                 "<name>",
                                 "Stores --endpoints, --user, --cacert and other flags for a"
@@ -44,13 +41,18 @@ public final class ContextCommands {
                                 "context add test --endpoints 10.0.0.1:2379",
                                 "context add live --endpoints https://10.1.0.1:2379 --user alice"
                                         + " --cacert ca.crt",
-                                "get greeting --context live"),
-                Command.of(
+                                "get greeting --context live");
+Command use = Command.of(
                                 "use",
                                 "<name>",
                                 "Uses a context for all later commands.",
                                 ContextCommands::use)
-                        .examples("context use live"),
+                        .examples("context use live");
+        return Command.group(
+                "context",
+                "Stores connections to clusters under short names.",
+                add,
+                use,
                 Command.of("list", "", "Lists the contexts.", ContextCommands::list),
                 Command.of("remove", "<name>", "Removes a context.", ContextCommands::remove));
     }
