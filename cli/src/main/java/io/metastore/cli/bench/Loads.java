@@ -29,8 +29,6 @@ record Loads(Arguments flags, ToolContext context) {
         Workload on(LoadContext connected);
     }
 
-
-
     Plan put() {
         Keys keys = keys("key-space");
         KeyOrder order = order(1);

@@ -21,7 +21,10 @@ public final class CertCommand {
     private CertCommand() {}
 
     public static Command command() {
-Command ca = Command.of(
+        return Command.group(
+                        "cert",
+                        "Creates certificates for the members and clients of a cluster.",
+                        Command.of(
                                         "ca",
                                         "",
                                         "Creates a certificate authority, which issues the certificates of a cluster.",
@@ -33,8 +36,8 @@ Command ca = Command.of(
                                                 "name",
                                                 "MetaStore CA",
                                                 "Common name of the authority."))
-                                .examples("cert ca");
-Command member = Command.of(
+                                .examples("cert ca"),
+                        Command.of(
                                         "member",
                                         "<name>",
                                         "Creates the certificate of a member, for its clients and for other members.",
@@ -45,21 +48,15 @@ Command member = Command.of(
                                                 Flag.Kind.LIST,
                                                 "hosts",
                                                 "Host names and IP addresses in the member's URLs, separated by commas."))
-                                .examples("cert member node1 --hosts node1.example.com,10.0.0.1");
-Command client = Command.of(
+                                .examples("cert member node1 --hosts node1.example.com,10.0.0.1"),
+                        Command.of(
                                         "client",
                                         "<name>",
                                         "Creates the certificate of a client.",
                                         CertCommand::client)
                                 .explained(
                                         "With authentication, the client acts as the user with the same name.")
-                                .examples("cert client alice");
-        return Command.group(
-                        "cert",
-                        "Creates certificates for the members and clients of a cluster.",
-                        ca,
-                        member,
-                        client)
+                                .examples("cert client alice"))
                 .with(CertFiles.FLAGS);
     }
 

@@ -79,15 +79,13 @@ final class CertFiles {
         } catch (IOException e) {
             throw new ToolFailure("cannot write to " + Reasons.of(directory, e), e);
         }
-        return "%s and %s, valid until %s"
-                .formatted(
-                        files.certificate(),
-                        files.key(),
-                        identity.certificate()
-                                .getNotAfter()
-                                .toInstant()
-                                .atZone(ZoneOffset.UTC)
-                                .toLocalDate());
+        var lastDay =
+                identity.certificate()
+                        .getNotAfter()
+                        .toInstant()
+                        .atZone(ZoneOffset.UTC)
+                        .toLocalDate();
+        return "%s and %s, valid until %s".formatted(files.certificate(), files.key(), lastDay);
     }
 
     private KeyFiles files(String name) {

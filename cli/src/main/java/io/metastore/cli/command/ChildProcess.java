@@ -1,7 +1,6 @@
 package io.metastore.cli.command;
 
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Terminal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,7 +43,6 @@ public final class ChildProcess {
             return new ChildProcess(builder.start(), terminal, inherits);
         } catch (IOException e) {
             throw new CommandFailure(
-                    ExitCodes.ERROR,
                     "exec: \"%s\": executable file not found in $PATH".formatted(command.get(0)));
         }
     }

@@ -68,7 +68,7 @@ public final class Client implements AutoCloseable {
             return options;
         } catch (IllegalArgumentException wrong) {
             // Etcdctl tries to connect to it until its timeout.
-            throw new CommandFailure(ExitCodes.ERROR, String.valueOf(wrong.getMessage()));
+            throw new CommandFailure(String.valueOf(wrong.getMessage()));
         }
     }
 

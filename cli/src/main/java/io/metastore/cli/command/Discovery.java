@@ -4,7 +4,6 @@ import io.metastore.address.PeerAddress;
 import io.metastore.address.SrvRecords;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
 import java.util.List;
 
 /** Finds the members by the SRV records of a domain, as etcd's clients do. */
@@ -27,7 +26,7 @@ public final class Discovery {
         }
         List<String> found = records.found().stream().map(PeerAddress::toString).toList();
         if (found.isEmpty()) {
-            throw new CommandFailure(ExitCodes.ERROR, records.problems());
+            throw new CommandFailure(records.problems());
         }
         return arguments.with("endpoints", String.join(",", found)).with("discovery-srv", "");
     }

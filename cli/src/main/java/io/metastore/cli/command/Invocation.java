@@ -2,6 +2,7 @@ package io.metastore.cli.command;
 
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
+import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a command. The connection opens when it is first used. Used by one thread. */
@@ -87,8 +89,28 @@ public final class Invocation implements AutoCloseable {
         return arguments;
     }
 
+    /** The arguments that are not flags. Fails with the message if their number is wrong. */
+    public List<String> words(Predicate<Integer> count, String message) {
+        return arguments.words(count, message);
+    }
+
+    /** The only argument that is not a flag. Fails with the message if there are more or none. */
+    public String word(String message) {
+        return words(count -> count == 1, message).get(0);
+    }
+
+    /** Fails with the message if there are arguments that are not flags. */
+    public void refuseWords(String message) {
+        var unused = words(count -> count == 0, message);
+    }
+
     public Terminal terminal() {
         return terminal;
+    }
+
+    /** See {@link Terminal#note}. */
+    public void note(String line) {
+        terminal.note(line);
     }
 
     public Output output() {
@@ -110,6 +132,11 @@ public final class Invocation implements AutoCloseable {
             }
         }
         return client;
+    }
+
+    /** The keys of the cluster, over {@link #client}. */
+    public KVGrpc.KVBlockingStub kv() {
+        return client().stub(KVGrpc::newBlockingStub);
     }
 
     /** A connection to one particular member. The caller closes it. */

@@ -94,18 +94,13 @@ public final class ToolRunner {
             throw CommandFailure.arguments(
                     "unknown argument \"%s\"".formatted(words.get(names.size())));
         }
-        List<String> missing =
-                Stream.concat(
-                                names.stream()
-                                        .skip(words.size())
-                                        .filter(name -> name.startsWith("<")),
-                                command.flags().stream()
-                                        .filter(
-                                                flag ->
-                                                        flag.required()
-                                                                && !arguments.isGiven(flag.name()))
-                                        .map(flag -> "--" + flag.name()))
-                        .toList();
+        Stream<String> missingWords =
+                names.stream().skip(words.size()).filter(name -> name.startsWith("<"));
+        Stream<String> missingFlags =
+                command.flags().stream()
+                        .filter(flag -> flag.required() && !arguments.isGiven(flag.name()))
+                        .map(flag -> "--" + flag.name());
+        List<String> missing = Stream.concat(missingWords, missingFlags).toList();
         if (!missing.isEmpty()) {
             throw CommandFailure.arguments("missing " + String.join(" and ", missing));
         }

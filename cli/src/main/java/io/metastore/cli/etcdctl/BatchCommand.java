@@ -32,7 +32,7 @@ final class BatchCommand {
     }
 
     private static int run(Invocation call, ToIntFunction<List<String>> runner) {
-        String name = call.arguments().words(count -> count == 1, "batch needs one file").get(0);
+        String name = call.word("batch needs one file");
         // Flags such as --endpoints apply to every line that does not have its own.
         List<String> global = call.connectionFlags();
         int result = ExitCodes.OK;
@@ -41,8 +41,7 @@ final class BatchCommand {
             command.addAll(line.words());
             int code = runner.applyAsInt(command);
             if (code != ExitCodes.OK) {
-                call.terminal()
-                        .note("%s, line %d failed: %s".formatted(name, line.number(), line.text()));
+                call.note("%s, line %d failed: %s".formatted(name, line.number(), line.text()));
                 result = code;
                 if (!call.arguments().isOn("keep-going")) {
                     return result;
@@ -67,7 +66,7 @@ final class BatchCommand {
             }
             return commands.stream().filter(line -> !line.words().isEmpty()).toList();
         } catch (IOException e) {
-            throw new CommandFailure(ExitCodes.ERROR, "cannot read " + Reasons.of(file, e));
+            throw new CommandFailure("cannot read " + Reasons.of(file, e));
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * Scripts with which a shell completes commands and flags.
- * 
+ *
  * @param others commands whose flags are not known here
  */
 record Completion(String program, List<String> others) {
@@ -67,22 +67,12 @@ record Completion(String program, List<String> others) {
         for (Command command : commands) {
             String name = command.name();
             lines.add(line("__fish_use_subcommand", "-a " + name, command.usage().summary()));
-            command.subcommands()
-                    .forEach(
-                            below ->
-                                    lines.add(
-                                            line(
-                                                    "__fish_seen_subcommand_from " + name,
-                                                    "-a " + below.name(),
-                                                    below.usage().summary())));
+            String seen = "__fish_seen_subcommand_from " + name;
+            for (Command below : command.subcommands()) {
+                lines.add(line(seen, "-a " + below.name(), below.usage().summary()));
+            }
             command.flags()
-                    .forEach(
-                            flag ->
-                                    lines.add(
-                                            line(
-                                                    "__fish_seen_subcommand_from " + name,
-                                                    "-l " + flag.name(),
-                                                    flag.help())));
+                    .forEach(flag -> lines.add(line(seen, "-l " + flag.name(), flag.help())));
         }
         Command.globalFlags()
                 .forEach(flag -> lines.add(line("true", "-l " + flag.name(), flag.help())));

@@ -45,7 +45,7 @@ final class ConsoleCommand {
                             .redirectError(Redirect.DISCARD)
                             .start();
         } catch (IOException noDesktop) {
-            call.terminal().note("open this address in a browser");
+            call.note("open this address in a browser");
         }
     }
 }

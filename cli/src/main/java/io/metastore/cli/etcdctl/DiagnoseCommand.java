@@ -45,8 +45,7 @@ final class DiagnoseCommand {
     }
 
     private static int run(Invocation call, String program) {
-        List<String> words =
-                call.arguments().words(count -> count <= 1, "diagnose takes at most one file");
+        List<String> words = call.words(count -> count <= 1, "diagnose takes at most one file");
         Path file = Path.of(words.isEmpty() ? "metastore-diagnose.zip" : words.get(0));
         String log = call.arguments().text(LOG);
         Duration profile = call.arguments().duration(PROFILE);
@@ -66,7 +65,7 @@ final class DiagnoseCommand {
                 report.log(Path.of(log));
             }
         } catch (IOException e) {
-            throw new CommandFailure(ExitCodes.ERROR, "cannot write " + Reasons.of(file, e));
+            throw new CommandFailure("cannot write " + Reasons.of(file, e));
         }
         call.terminal().print(file + "\n");
         return ExitCodes.OK;

@@ -109,7 +109,7 @@ final class DiagnoseReport implements AutoCloseable {
         for (String endpoint : endpoints) {
             addPage(endpoint, "debug/threads");
         }
-        call.terminal().note("recording for " + seconds + " s");
+        call.note("recording for " + seconds + " s");
         Duration making = Duration.ofSeconds(seconds).plus(RECORDER_START);
         Map<String, Future<byte[]>> recordings = new LinkedHashMap<>();
         for (String endpoint : endpoints) {
@@ -153,7 +153,7 @@ final class DiagnoseReport implements AutoCloseable {
 
     private void missing(String name, String reason) {
         String line = "%s is incomplete: %s".formatted(name, reason);
-        call.terminal().note(line);
+        call.note(line);
         incomplete.append(line).append('\n');
     }
 

@@ -126,7 +126,6 @@ public final class Etcdctl {
             Optional<Command> below = word.flatMap(name -> below(command, name));
             if (below.isEmpty() && word.isPresent() && !program.equals(Invocation.ETCDCTL)) {
                 throw new CommandFailure(
-                        ExitCodes.ERROR,
                         "unknown command \"%s\" for \"%s %s\"; there are: %s"
                                 .formatted(word.get(), program, path, String.join(", ", names)));
             }
@@ -221,7 +220,6 @@ public final class Etcdctl {
                         .map(near -> "\n\nDid you mean this?\n\t" + near + "\n")
                         .orElse("");
         return new CommandFailure(
-                ExitCodes.ERROR,
                 "unknown command \"%s\" for \"%s\"%s\nRun '%s --help' for usage."
                         .formatted(name, program, suggestion, program));
     }
@@ -229,7 +227,7 @@ public final class Etcdctl {
     private int completion(Invocation call) {
         List<String> words = call.arguments().words();
         if (words.size() != 1) {
-            throw new CommandFailure(ExitCodes.ERROR, "accepts 1 arg(s), received " + words.size());
+            throw new CommandFailure("accepts 1 arg(s), received " + words.size());
         }
         String shell = words.get(0);
         List<String> others =
@@ -245,7 +243,6 @@ public final class Etcdctl {
                     case "powershell" -> completion.powershell(commands());
                     default ->
                             throw new CommandFailure(
-                                    ExitCodes.ERROR,
                                     "invalid argument \"%s\" for \"%s completion\""
                                             .formatted(shell, program));
                 });

@@ -98,7 +98,7 @@ public final class Arguments {
             // As with get, it says that the argument is a prefix.
             return;
         } else if (rest.isEmpty() || (tool && isFlag(rest.getFirst()))) {
-            throw new CommandFailure(ExitCodes.ERROR, "flag needs an argument: --" + name);
+            throw new CommandFailure("flag needs an argument: --" + name);
         } else {
             set(flag, rest.removeFirst());
         }
@@ -114,7 +114,7 @@ public final class Arguments {
 
     private CommandFailure unknown(String name) {
         if (!tool) {
-            return new CommandFailure(ExitCodes.ERROR, "unknown flag: --" + name);
+            return new CommandFailure("unknown flag: --" + name);
         }
         String meant =
                 NearestName.of(name, flags.keySet())
@@ -138,7 +138,6 @@ public final class Arguments {
             }
             if (value.isEmpty() && rest.isEmpty()) {
                 throw new CommandFailure(
-                        ExitCodes.ERROR,
                         "flag needs an argument: '%s' in -%s".formatted(flag.letter(), letters));
             }
             set(flag, value.isEmpty() ? rest.removeFirst() : value);
@@ -153,7 +152,6 @@ public final class Arguments {
                 .orElseThrow(
                         () ->
                                 new CommandFailure(
-                                        ExitCodes.ERROR,
                                         "unknown shorthand flag: '%s' in -%s"
                                                 .formatted(letter, letters)));
     }

@@ -8,6 +8,15 @@ public final class CommandFailure extends RuntimeException {
 
     private final int exitCode;
 
+    /** A failure with the general exit code. */
+    public CommandFailure(String message) {
+        this(message, null);
+    }
+
+    public CommandFailure(String message, @Nullable Throwable cause) {
+        this(ExitCodes.ERROR, message, cause);
+    }
+
     public CommandFailure(int exitCode, String message) {
         this(exitCode, message, null);
     }

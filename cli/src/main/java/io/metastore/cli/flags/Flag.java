@@ -79,6 +79,11 @@ public record Flag(
         return new Flag(name, ' ', Kind.BOOL, "false", help);
     }
 
+    /** A flag that is on unless it is given as false. */
+    public static Flag onByDefault(String name, String help) {
+        return new Flag(name, ' ', Kind.BOOL, "true", help);
+    }
+
     public static Flag text(String name, String defaultValue, String help) {
         return new Flag(name, ' ', Kind.TEXT, defaultValue, help);
     }
@@ -161,9 +166,7 @@ public record Flag(
                 };
         if (!problem.isEmpty()) {
             String shown = letter == ' ' ? "--" + name : "-" + letter + ", --" + name;
-            throw new CommandFailure(
-                    ExitCodes.ERROR,
-                    "invalid argument \"%s\" for \"%s\" flag: %s".formatted(value, shown, problem));
+            throw new CommandFailure("invalid argument \"%s\" for \"%s\" flag: %s".formatted(value, shown, problem));
         }
     }
 

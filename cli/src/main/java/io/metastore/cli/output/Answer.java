@@ -9,7 +9,9 @@ import java.util.List;
 /** A response that can be printed in the formats of etcdctl. */
 public interface Answer {
     /** The response itself, for the formats {@code json} and {@code protobuf}. */
-    Message message();
+    default Message message() {
+        throw unsupported("protobuf");
+    }
 
     /** Short lines for people. */
     void simple(Lines lines);

@@ -186,27 +186,25 @@ public final class GoJson {
 
     private void quoted(String value) {
         text.append('"');
-        value.chars()
-                .forEach(
-                        letter -> {
-                            switch (letter) {
-                                case '"' -> text.append("\\\"");
-                                case '\\' -> text.append("\\\\");
-                                case '\n' -> text.append("\\n");
-                                case '\r' -> text.append("\\r");
-                                case '\t' -> text.append("\\t");
-                                case '\b' -> text.append("\\b");
-                                case '\f' -> text.append("\\f");
-                                case '<', '>', '&', 0x2028, 0x2029 -> unicode(letter);
-                                default -> {
-                                    if (letter < ' ') {
-                                        unicode(letter);
-                                    } else {
-                                        text.append((char) letter);
-                                    }
-                                }
-                            }
-                        });
+        for (int letter : value.chars().toArray()) {
+            switch (letter) {
+                case '"' -> text.append("\\\"");
+                case '\\' -> text.append("\\\\");
+                case '\n' -> text.append("\\n");
+                case '\r' -> text.append("\\r");
+                case '\t' -> text.append("\\t");
+                case '\b' -> text.append("\\b");
+                case '\f' -> text.append("\\f");
+                case '<', '>', '&', 0x2028, 0x2029 -> unicode(letter);
+                default -> {
+                    if (letter < ' ') {
+                        unicode(letter);
+                    } else {
+                        text.append((char) letter);
+                    }
+                }
+            }
+        }
         text.append('"');
     }
 

@@ -1,7 +1,6 @@
 package io.metastore.cli.output;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import io.metastore.api.mvccpb.KeyValue;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,11 +29,6 @@ public record LineAnswer(String before, ByteString name, Map<String, @Nullable O
             fields.put("lease", Long.toHexString(key.getLease()));
         }
         return fields;
-    }
-
-    @Override
-    public Message message() {
-        throw Answer.unsupported("protobuf");
     }
 
     @Override

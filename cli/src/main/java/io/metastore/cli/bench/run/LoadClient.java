@@ -5,8 +5,6 @@ record LoadClient(Operation operation, Phase phase) {
     /** Prevents a busy loop if requests fail immediately. */
     static final long PAUSE_AFTER_FAILURE_NANOS = 50_000_000;
 
-
-
     void next() {
         long due = phase.pacing().next();
         if (due == Pacing.NONE) {

@@ -17,43 +17,41 @@ public final class LoadOptions {
     private static final int CLIENTS_MAX = 100_000;
     private static final long TOTAL = 10_000;
 
+    private static final List<Flag> OWN_FLAGS =
+            List.of(
+                    Flag.of(
+                            Flag.Kind.INTEGER,
+                            "clients",
+                            "Number of clients; each sends one request at a time (default: one per connection)."),
+                    Flag.of(
+                            Flag.Kind.INTEGER,
+                            "connections",
+                            "Number of connections that the clients share, spread over the members (default: one per member)."),
+                    Flag.choice(
+                            "target",
+                            "",
+                            Target.class,
+                            "Members to load. Their addresses come from the first endpoint (default: exactly the given endpoints)."),
+                    Flag.of(
+                            Flag.Kind.NUMBER,
+                            "rate",
+                            "Total requests per second; 0 means as fast as possible (default: 0; watch-latency: 100). With a rate, latency is measured from the time a request was due, not from the time it was sent, so that queueing behind slow requests is included. This avoids coordinated omission."),
+                    Flag.of(
+                            Flag.Kind.INTEGER,
+                            "total",
+                            "Stop after this many requests (default: 10000 unless --duration is given)."),
+                    Flag.of(
+                            Flag.Kind.DURATION,
+                            "duration",
+                            "Stop after this time, such as 30s or 5m."),
+                    Flag.duration(
+                            "warm-up", "0s", "Run the same load for this time before measuring."),
+                    Flag.integer("seed", 1, "Seed for random keys and values."),
+                    ToolContext.PROGRESS,
+                    Form.FLAG);
+
     public static final List<Flag> FLAGS =
-            Stream.concat(
-                            Stream.of(
-                                    Flag.of(
-                                            Flag.Kind.INTEGER,
-                                            "clients",
-                                            "Number of clients; each sends one request at a time (default: one per connection)."),
-                                    Flag.of(
-                                            Flag.Kind.INTEGER,
-                                            "connections",
-                                            "Number of connections that the clients share, spread over the members (default: one per member)."),
-                                    Flag.choice(
-                                            "target",
-                                            "",
-                                            Target.class,
-                                            "Members to load. Their addresses come from the first endpoint (default: exactly the given endpoints)."),
-                                    Flag.of(
-                                            Flag.Kind.NUMBER,
-                                            "rate",
-                                            "Total requests per second; 0 means as fast as possible (default: 0; watch-latency: 100). With a rate, latency is measured from the time a request was due, not from the time it was sent, so that queueing behind slow requests is included. This avoids coordinated omission."),
-                                    Flag.of(
-                                            Flag.Kind.INTEGER,
-                                            "total",
-                                            "Stop after this many requests (default: 10000 unless --duration is given)."),
-                                    Flag.of(
-                                            Flag.Kind.DURATION,
-                                            "duration",
-                                            "Stop after this time, such as 30s or 5m."),
-                                    Flag.duration(
-                                            "warm-up",
-                                            "0s",
-                                            "Run the same load for this time before measuring."),
-                                    Flag.integer("seed", 1, "Seed for random keys and values."),
-                                    ToolContext.PROGRESS,
-                                    Form.FLAG),
-                            ConnectionFlags.OF_TOOLS.stream())
-                    .toList();
+            Stream.concat(OWN_FLAGS.stream(), ConnectionFlags.OF_TOOLS.stream()).toList();
 
     private final Arguments flags;
     private final ConnectionOptions connection;

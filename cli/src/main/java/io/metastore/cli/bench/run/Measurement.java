@@ -13,17 +13,12 @@ import org.jspecify.annotations.Nullable;
  * one thread.
  */
 record Measurement(
-            ToolContext context,
-            LoadOptions options,
-            LoadContext loadContext,
-            Interrupt interrupt) {
+        ToolContext context, LoadOptions options, LoadContext loadContext, Interrupt interrupt) {
     private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long SHOW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** Time to wait for responses after Ctrl-C. */
     private static final long LAST_ANSWERS_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
-
-
 
     /** Runs a phase until it is complete, the user interrupts it, or the cluster stalls. */
     PhaseResult run(Workload workload, List<Operation> clients, LoadLimit limit, String what) {

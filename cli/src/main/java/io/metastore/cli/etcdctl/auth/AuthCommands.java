@@ -39,11 +39,7 @@ public final class AuthCommands {
     }
 
     private static AuthBlockingStub stub(Invocation call, String command) {
-        var unused =
-                call.arguments()
-                        .words(
-                                count -> count == 0,
-                                "auth " + command + " command does not accept any arguments");
+        call.refuseWords("auth " + command + " command does not accept any arguments");
         return call.client().stub(AuthGrpc::newBlockingStub);
     }
 

@@ -8,11 +8,8 @@ import io.metastore.cli.flags.Terminal;
 /** Reads a new password: twice from a terminal, or once from standard input. */
 final class NewPassword {
     static final Flag INTERACTIVE =
-            new Flag(
+            Flag.onByDefault(
                     "interactive",
-                    ' ',
-                    Flag.Kind.BOOL,
-                    "true",
                     "Ask for the password. With --interactive=false, read it from standard input.");
 
     private NewPassword() {}

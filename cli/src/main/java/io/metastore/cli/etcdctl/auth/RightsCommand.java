@@ -30,10 +30,9 @@ final class RightsCommand {
 
     private static int run(Invocation call) {
         List<String> words =
-                call.arguments()
-                        .words(
-                                count -> count == 3 || count == 4,
-                                "user can needs a user name, read or write, and a key");
+                call.words(
+                        count -> count == 3 || count == 4,
+                        "user can needs a user name, read or write, and a key");
         String user = words.get(0);
         String action = words.get(1);
         PermissionRange range =

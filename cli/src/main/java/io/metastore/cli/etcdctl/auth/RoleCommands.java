@@ -22,14 +22,16 @@ public final class RoleCommands {
     private RoleCommands() {}
 
     public static Command command() {
-Command grantPermission = Command.of(
+        Command grantPermission =
+                Command.of(
                                 "grant-permission",
                                 "<role> <read|write|readwrite> <key> [endkey]",
                                 "Allows a role to use a key or a range of keys.",
                                 RoleCommands::grant)
                         .with(PermissionRange.FLAGS)
                         .examples("role grant-permission app readwrite /app/ --prefix");
-Command revokePermission = Command.of(
+        Command revokePermission =
+                Command.of(
                                 "revoke-permission",
                                 "<role> <key> [endkey]",
                                 "Takes a permission from a role.",
@@ -52,11 +54,7 @@ Command revokePermission = Command.of(
     }
 
     private static String role(Invocation call, String command) {
-        return call.arguments()
-                .words(
-                        count -> count == 1,
-                        "role " + command + " command requires role name as its argument")
-                .get(0);
+        return call.word("role " + command + " command requires role name as its argument");
     }
 
     private static int add(Invocation call) {
@@ -82,9 +80,7 @@ Command revokePermission = Command.of(
     }
 
     private static int list(Invocation call) {
-        var unused =
-                call.arguments()
-                        .words(count -> count == 0, "role list command requires no arguments");
+        call.refuseWords("role list command requires no arguments");
         call.print(
                 new RoleListAnswer(stub(call).roleList(AuthRoleListRequest.getDefaultInstance())));
         return ExitCodes.OK;
@@ -92,11 +88,10 @@ Command revokePermission = Command.of(
 
     private static int grant(Invocation call) {
         List<String> words =
-                call.arguments()
-                        .words(
-                                count -> count >= 3,
-                                "role grant command requires role name, permission type, and key"
-                                        + " [endkey] as its argument");
+                call.words(
+                        count -> count >= 3,
+                        "role grant command requires role name, permission type, and key"
+                                + " [endkey] as its argument");
         Permission.Type type = type(words.get(1));
         PermissionRange range =
                 PermissionRange.of(call.arguments(), words.subList(2, words.size()));
@@ -127,11 +122,10 @@ Command revokePermission = Command.of(
 
     private static int revoke(Invocation call) {
         List<String> words =
-                call.arguments()
-                        .words(
-                                count -> count >= 2,
-                                "role revoke-permission command requires role name and key [endkey]"
-                                        + " as its argument");
+                call.words(
+                        count -> count >= 2,
+                        "role revoke-permission command requires role name and key [endkey]"
+                                + " as its argument");
         PermissionRange range =
                 PermissionRange.of(call.arguments(), words.subList(1, words.size()));
         var request =

@@ -29,19 +29,22 @@ public final class UserCommands {
     private UserCommands() {}
 
     public static Command command() {
-Command add = Command.of("add", "<name[:password]>", "Creates a user.", UserCommands::add)
+        Command add =
+                Command.of("add", "<name[:password]>", "Creates a user.", UserCommands::add)
                         .with(
                                 NewPassword.INTERACTIVE,
                                 Flag.text("new-user-password", "", "The password of the user."),
                                 Flag.bool("no-password", "The user signs in with a certificate."))
                         .examples("user add alice", "user add machine --no-password");
-Command grantRole = Command.of(
+        Command grantRole =
+                Command.of(
                                 "grant-role",
                                 "<name> <role>",
                                 "Gives a role to a user.",
                                 UserCommands::grantRole)
                         .examples("user grant-role alice app");
-Command revokeRole = Command.of(
+        Command revokeRole =
+                Command.of(
                         "revoke-role",
                         "<name> <role>",
                         "Takes a role from a user.",
@@ -66,11 +69,7 @@ Command revokeRole = Command.of(
     }
 
     private static String name(Invocation call, String command) {
-        return call.arguments()
-                .words(
-                        count -> count == 1,
-                        "user " + command + " command requires user name as its argument")
-                .get(0);
+        return call.word("user " + command + " command requires user name as its argument");
     }
 
     private static int confirm(
@@ -126,9 +125,7 @@ Command revokeRole = Command.of(
     }
 
     private static int list(Invocation call) {
-        var unused =
-                call.arguments()
-                        .words(count -> count == 0, "user list command requires no arguments");
+        call.refuseWords("user list command requires no arguments");
         AuthUserListResponse response =
                 stub(call).userList(AuthUserListRequest.getDefaultInstance());
         call.print(new PlainAnswer(response, response.getUsersList()));
@@ -148,11 +145,9 @@ Command revokeRole = Command.of(
 
     private static int grantRole(Invocation call) {
         List<String> words =
-                call.arguments()
-                        .words(
-                                count -> count == 2,
-                                "user grant command requires user name and role name as its"
-                                        + " argument");
+                call.words(
+                        count -> count == 2,
+                        "user grant command requires user name and role name as its" + " argument");
         var request =
                 AuthUserGrantRoleRequest.newBuilder()
                         .setUser(words.get(0))
@@ -165,11 +160,9 @@ Command revokeRole = Command.of(
 
     private static int revokeRole(Invocation call) {
         List<String> words =
-                call.arguments()
-                        .words(
-                                count -> count == 2,
-                                "user revoke-role requires user name and role name as its"
-                                        + " argument");
+                call.words(
+                        count -> count == 2,
+                        "user revoke-role requires user name and role name as its" + " argument");
         var request =
                 AuthUserRevokeRoleRequest.newBuilder()
                         .setName(words.get(0))

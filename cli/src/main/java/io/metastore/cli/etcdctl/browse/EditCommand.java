@@ -41,9 +41,7 @@ public final class EditCommand {
     }
 
     private static int run(Invocation call) {
-        ByteString key =
-                Numbers.bytes(
-                        call.arguments().words(count -> count == 1, "edit needs one key").get(0));
+        ByteString key = Numbers.bytes(call.word("edit needs one key"));
         KeyValue current =
                 call
                         .client()
@@ -71,13 +69,13 @@ public final class EditCommand {
         String editor = call.terminal().environment().getOrDefault("EDITOR", "vi");
         List<String> command = List.of("sh", "-c", editor + " \"$0\"", file.toString());
         if (ChildProcess.start(command, Map.of(), call.terminal()).await() != 0) {
-            throw new CommandFailure(ExitCodes.ERROR, "the editor failed; nothing was saved");
+            throw new CommandFailure("the editor failed; nothing was saved");
         }
         ByteString edited =
                 withoutAddedLineFeed(
                         current.getValue(), ByteString.copyFrom(Files.readAllBytes(file)));
         if (edited.equals(current.getValue())) {
-            call.terminal().note("nothing has changed");
+            call.note("nothing has changed");
             return ExitCodes.OK;
         }
         boolean saved = false;
@@ -89,8 +87,7 @@ public final class EditCommand {
             }
         }
         if (!saved) {
-            throw new CommandFailure(
-                    ExitCodes.ERROR, "someone else has changed the key in the meantime");
+            throw new CommandFailure("someone else has changed the key in the meantime");
         }
         call.terminal().print("OK\n");
         return ExitCodes.OK;
@@ -100,7 +97,7 @@ public final class EditCommand {
     private static void keep(Invocation call, ByteString edited) throws IOException {
         Path copy = Files.createTempFile("metastore-edit-", ".txt");
         Files.write(copy, edited.toByteArray());
-        call.terminal().note("your text is in " + copy);
+        call.note("your text is in " + copy);
     }
 
     /** Most editors end the last line with a line feed, even if there was none before. */
@@ -124,8 +121,7 @@ public final class EditCommand {
                         .setValue(value)
                         .setIgnoreLease(modRevision > 0)
                         .build();
-        return call.client()
-                .stub(KVGrpc::newBlockingStub)
+        return call.kv()
                 .txn(
                         TxnRequest.newBuilder()
                                 .addCompare(unchanged)

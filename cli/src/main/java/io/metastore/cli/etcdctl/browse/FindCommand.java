@@ -70,7 +70,7 @@ public final class FindCommand {
         try {
             query = Query.parse(search.getSelector(), search.getWhere(), search.getSelect());
         } catch (QueryException wrong) {
-            throw new CommandFailure(ExitCodes.ERROR, "--" + wrong.part() + " " + wrong.reason());
+            throw new CommandFailure("--" + wrong.part() + " " + wrong.reason());
         }
         List<String> words =
                 arguments.words(
@@ -132,9 +132,8 @@ public final class FindCommand {
             }
             SearchResponse first = firstPage().orElseThrow(() -> failure);
             if (!query.isEmpty() && first.getKubernetesRelease().isEmpty()) {
-                call.terminal()
-                        .note(
-                                "this member is an earlier MetaStore: it takes quotes as part of a value, and may miss fields of Kubernetes");
+                call.note(
+                        "this member is an earlier MetaStore: it takes quotes as part of a value, and may miss fields of Kubernetes");
             }
             searchOnMember(first);
         }
@@ -169,10 +168,7 @@ public final class FindCommand {
 
     private void note(String before, long values, String after) {
         if (values > 0) {
-            call.terminal()
-                    .note(
-                            "%s %d value%s %s"
-                                    .formatted(before, values, values == 1 ? "" : "s", after));
+            call.note("%s %d value%s %s".formatted(before, values, values == 1 ? "" : "s", after));
         }
     }
 
@@ -191,7 +187,7 @@ public final class FindCommand {
 
     private void searchOnMember(SearchResponse first) {
         if (first.getRestricted()) {
-            call.terminal().note("searching only the keys that this user may read");
+            call.note("searching only the keys that this user may read");
         }
         release = first.getKubernetesRelease();
         SearchResponse page = first;
@@ -199,21 +195,21 @@ public final class FindCommand {
         while (true) {
             String way = page.getIndex().isEmpty() ? page.getScanReason() : page.getIndex();
             if (!way.isEmpty() && told.add(way)) {
-                call.terminal()
-                        .note(
-                                (page.getIndex().isEmpty()
-                                                ? "reading all keys, because "
-                                                : "using the index ")
-                                        + way);
+                String note =
+                        (page.getIndex().isEmpty()
+                                        ? "reading all keys, because "
+                                        : "using the index ")
+                                + way;
+                call.note(note);
             }
             page.getHitsList().forEach(hit -> hits.add(hit.getKv(), hit.getFields()));
-            omissions =
-                    omissions.plus(
-                            new Omissions(
-                                    page.getEncrypted(),
-                                    page.getUnreadable(),
-                                    page.getTooLarge(),
-                                    page.getWithUnknownFields()));
+            var omitted =
+                    new Omissions(
+                            page.getEncrypted(),
+                            page.getUnreadable(),
+                            page.getTooLarge(),
+                            page.getWithUnknownFields());
+            omissions = omissions.plus(omitted);
             if (page.getNext().isEmpty()) {
                 return;
             }

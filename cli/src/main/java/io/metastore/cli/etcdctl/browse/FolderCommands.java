@@ -62,10 +62,9 @@ public final class FolderCommands {
         var closed = new AtomicLong();
         level(call, prefix, 1, closed);
         if (closed.get() > 0 && !call.arguments().isGiven("depth")) {
-            call.terminal()
-                    .note(
-                            "the keys of %d folder%s are not shown; --depth shows more than %d levels"
-                                    .formatted(closed.get(), closed.get() == 1 ? "" : "s", DEPTH));
+            call.note(
+                    "the keys of %d folder%s are not shown; --depth shows more than %d levels"
+                            .formatted(closed.get(), closed.get() == 1 ? "" : "s", DEPTH));
         }
         return ExitCodes.OK;
     }

@@ -1,7 +1,6 @@
 package io.metastore.cli.etcdctl.browse;
 
 import com.google.protobuf.ByteString;
-import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.mvccpb.Event;
@@ -56,7 +55,7 @@ public final class HistoryCommand {
     }
 
     private static int run(Invocation call) {
-        List<String> words = call.arguments().words(count -> count == 1, "history needs one key");
+        List<String> words = call.words(count -> count == 1, "history needs one key");
         HistoryCommand history = new HistoryCommand(call, Numbers.bytes(words.get(0)));
         long from = history.beforeFirst() + 1;
         long to = TimeFlags.revision(call, false);
@@ -69,18 +68,14 @@ public final class HistoryCommand {
         for (long first = follow(from, to); first > 0; first = follow(first + 1, to)) {
             if (hasShown || first > to) {
                 throw new CommandFailure(
-                        ExitCodes.ERROR,
                         "the history was compacted up to revision %d while it was read; run the command again"
                                 .formatted(first));
             }
-            call.terminal()
-                    .note("versions before revision %d have been compacted".formatted(first));
+            call.note("versions before revision %d have been compacted".formatted(first));
             if (call.output().isJson() && call.arguments().isGiven(TimeFlags.SINCE)) {
-                call.print(
-                        new LineAnswer(
-                                "",
-                                ByteString.EMPTY,
-                                Map.of("incomplete", Map.of("compactRevision", first))));
+                Map<String, Object> incomplete =
+                        Map.of("incomplete", Map.of("compactRevision", first));
+                call.print(new LineAnswer("", ByteString.EMPTY, incomplete));
             }
             // Before this revision, only the version that was current then is left.
             show(
@@ -104,8 +99,7 @@ public final class HistoryCommand {
 
     private Read read(long revision) {
         var response =
-                call.client()
-                        .stub(KVGrpc::newBlockingStub)
+                call.kv()
                         .range(RangeRequest.newBuilder().setKey(key).setRevision(revision).build());
         return new Read(
                 response.getHeader().getRevision(), response.getKvsList().stream().findFirst());
@@ -131,7 +125,7 @@ public final class HistoryCommand {
                 serverHasTimes ? TimeFlags.secondsOf(call, revisions) : Optional.empty();
         if (serverHasTimes && seconds.isEmpty()) {
             serverHasTimes = false;
-            call.terminal().note(TimeFlags.NO_TIMES);
+            call.note(TimeFlags.NO_TIMES);
         }
         for (int i = 0; i < events.size(); i++) {
             show(events.get(i), seconds.isPresent() ? seconds.orElseThrow().get(i) : 0);

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import com.google.protobuf.Message;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.output.Answer;
@@ -66,10 +65,6 @@ final class Hits {
     }
 
     private record Hit(KeyValue key, String fields, List<String> selected) implements Answer {
-        @Override
-        public Message message() {
-            throw Answer.unsupported("protobuf");
-        }
 
         @Override
         public void simple(Lines lines) {

@@ -43,40 +43,31 @@ public final class IndexCommands {
     private IndexCommands() {}
 
     public static Command command() {
-Command add = Command.of(
-                                        "add",
-                                        "<name>",
-                                        "Adds an index of one field.",
-                                        IndexCommands::add)
-                                .with(
-                                        Flag.text(
-                                                "prefix", "", "Only index keys with this prefix."),
-                                        Flag.text(
-                                                "field",
-                                                "",
-                                                "The path of the field, as in find --where."))
-                                .examples(
-                                        "index add by-node --prefix /registry/pods/ --field spec.nodeName",
-                                        "# For find -l app=web:",
-                                        "index add by-app --prefix /registry/pods/ --field metadata.labels.app");
-Command list = Command.of(
-                                        "list",
-                                        "",
-                                        "Lists the indexes, with their state at the member that responds.",
-                                        IndexCommands::list)
-                                .examples("index list", "index list -w json");
-Command remove = Command.of(
-                                        "remove",
-                                        "<name>",
-                                        "Removes an index. No key changes.",
-                                        IndexCommands::remove)
-                                .examples("index remove by-node");
-        return Command.group(
-                        "index",
-                        "Manages indexes, which make find fast.",
-                        add,
-                        list,
-                        remove)
+        Command add =
+                Command.of("add", "<name>", "Adds an index of one field.", IndexCommands::add)
+                        .with(
+                                Flag.text("prefix", "", "Only index keys with this prefix."),
+                                Flag.text(
+                                        "field", "", "The path of the field, as in find --where."))
+                        .examples(
+                                "index add by-node --prefix /registry/pods/ --field spec.nodeName",
+                                "# For find -l app=web:",
+                                "index add by-app --prefix /registry/pods/ --field metadata.labels.app");
+        Command list =
+                Command.of(
+                                "list",
+                                "",
+                                "Lists the indexes, with their state at the member that responds.",
+                                IndexCommands::list)
+                        .examples("index list", "index list -w json");
+        Command remove =
+                Command.of(
+                                "remove",
+                                "<name>",
+                                "Removes an index. No key changes.",
+                                IndexCommands::remove)
+                        .examples("index remove by-node");
+        return Command.group("index", "Manages indexes, which make find fast.", add, list, remove)
                 .explained(ABOUT);
     }
 
@@ -88,8 +79,7 @@ Command remove = Command.of(
                         .setPrefix(Numbers.bytes(flags.text("prefix")))
                         .setField(flags.text("field"));
         if (index.getField().isEmpty()) {
-            throw new CommandFailure(
-                    ExitCodes.ERROR, "index add needs --field, such as --field spec.nodeName");
+            throw new CommandFailure("index add needs --field, such as --field spec.nodeName");
         }
         IndexResponse added =
                 send(
@@ -104,8 +94,7 @@ Command remove = Command.of(
     }
 
     private static int remove(Invocation call) {
-        String name =
-                call.arguments().words(count -> count == 1, "index remove needs a name").get(0);
+        String name = call.word("index remove needs a name");
         IndexResponse removed =
                 send(
                         call,
@@ -117,7 +106,7 @@ Command remove = Command.of(
     }
 
     private static int list(Invocation call) {
-        var unused = call.arguments().words(count -> count == 0, "index list takes no arguments");
+        call.refuseWords("index list takes no arguments");
         call.print(
                 new Listed(
                         send(
@@ -136,13 +125,11 @@ Command remove = Command.of(
             throw switch (e.getStatus().getCode()) {
                 case UNIMPLEMENTED ->
                         new CommandFailure(
-                                ExitCodes.ERROR,
                                 "this member is etcd or an earlier MetaStore, which has no indexes");
                 case INVALID_ARGUMENT, NOT_FOUND, ALREADY_EXISTS, FAILED_PRECONDITION ->
                         reason.startsWith("etcdserver: ")
                                 ? e
                                 : new CommandFailure(
-                                        ExitCodes.ERROR,
                                         reason.replaceFirst("^metastore: ", "")
                                                 .replaceFirst("^field ", "--field "));
                 default -> e;

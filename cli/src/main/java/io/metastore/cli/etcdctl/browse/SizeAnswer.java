@@ -1,7 +1,6 @@
 package io.metastore.cli.etcdctl.browse;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.output.Answer;
 import io.metastore.cli.output.GoJson;
@@ -38,11 +37,6 @@ record SizeAnswer(List<SizeAnswer.Size> sizes) implements Answer {
             fields.put("bytes", bytes);
             return fields;
         }
-    }
-
-    @Override
-    public Message message() {
-        throw Answer.unsupported("protobuf");
     }
 
     @Override

@@ -11,7 +11,6 @@ import io.metastore.cli.command.Client;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.tool.ToolFailure;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -64,7 +63,7 @@ public final class AdminRequest<T> {
                 return response.get();
             }
         }
-        throw new CommandFailure(ExitCodes.ERROR, whyNobodyServes());
+        throw new CommandFailure(whyNobodyServes());
     }
 
     /** Whoever uses TLS does not want the password to go to a member without it. */
@@ -133,11 +132,10 @@ public final class AdminRequest<T> {
             return;
         }
         if (failure.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
-            throw new CommandFailure(ExitCodes.ERROR, description);
+            throw new CommandFailure(description);
         }
         if (description.equals(EtcdError.PERMISSION_DENIED.message())) {
             throw new CommandFailure(
-                    ExitCodes.ERROR,
                     description + "\nThis command needs a user with the role root.");
         }
         throw failure;

@@ -31,11 +31,7 @@ public final class AlarmCommands {
     }
 
     private static MaintenanceBlockingStub stub(Invocation call, String command) {
-        var unused =
-                call.arguments()
-                        .words(
-                                count -> count == 0,
-                                "alarm " + command + " command accepts no arguments");
+        call.refuseWords("alarm " + command + " command accepts no arguments");
         return call.client().stub(MaintenanceGrpc::newBlockingStub);
     }
 
@@ -64,15 +60,10 @@ public final class AlarmCommands {
     private record Alarms(AlarmResponse message) implements Answer {
         @Override
         public void simple(Lines lines) {
-            message.getAlarmsList()
-                    .forEach(
-                            alarm ->
-                                    lines.line(
-                                            "memberID:%s alarm:%s"
-                                                    .formatted(
-                                                            Long.toUnsignedString(
-                                                                    alarm.getMemberID()),
-                                                            alarm.getAlarm())));
+            for (var alarm : message.getAlarmsList()) {
+                String member = Long.toUnsignedString(alarm.getMemberID());
+                lines.line("memberID:%s alarm:%s".formatted(member, alarm.getAlarm()));
+            }
         }
 
         @Override

@@ -2,7 +2,6 @@ package io.metastore.cli.etcdctl.cluster;
 
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
-import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.StatusRequest;
@@ -78,11 +77,7 @@ The exit code is 1 after a fault, and also if a member could not be checked. The
     }
 
     private int run() {
-        var unused =
-                call.arguments()
-                        .words(
-                                count -> count == 0,
-                                "check consistency takes no arguments; see --prefix");
+        call.refuseWords("check consistency takes no arguments; see --prefix");
         call.output().requireOneOf("simple", "json");
         Duration duration = call.arguments().duration("duration");
         long rate = call.arguments().number("rate");
@@ -117,8 +112,7 @@ The exit code is 1 after a fault, and also if a member could not be checked. The
 
     private void connect(KeyRange range) {
         var first = RangeRequest.newBuilder().setKey(range.key()).build();
-        long start =
-                call.client().stub(KVGrpc::newBlockingStub).range(first).getHeader().getRevision();
+        long start = call.kv().range(first).getHeader().getRevision();
         Members chosen = Members.chosen(call);
         if (!chosen.complete()) {
             gaps.add("a member has no client URL");
@@ -144,21 +138,14 @@ The exit code is 1 after a fault, and also if a member could not be checked. The
         }
         if (members.isEmpty()) {
             throw new CommandFailure(
-                    ExitCodes.ERROR,
                     String.join("\n", gaps)
                             + "\nNo member can be checked. If they advertise URLs that do not work here, use --cluster=false.");
         }
     }
 
     private void work(ExecutorService threads, Duration duration, long rate) {
-        call.terminal()
-                .note(
-                        "Checking %s for %s..."
-                                .formatted(
-                                        members.stream()
-                                                .map(CheckedMember::name)
-                                                .collect(Collectors.joining(", ")),
-                                        GoDuration.text(duration)));
+        String names = members.stream().map(CheckedMember::name).collect(Collectors.joining(", "));
+        call.note("Checking %s for %s...".formatted(names, GoDuration.text(duration)));
         long endNanos = System.nanoTime() + duration.toNanos();
         long pauseNanos =
                 TimeUnit.SECONDS.toNanos((long) CLIENTS_PER_MEMBER * members.size()) / rate;
@@ -171,14 +158,9 @@ The exit code is 1 after a fault, and also if a member could not be checked. The
             }
         }
         while (!work.stream().allMatch(CompletableFuture::isDone)) {
-            call.terminal()
-                    .prompt(
-                            "%6d s left\r"
-                                    .formatted(
-                                            Math.max(
-                                                    0,
-                                                    TimeUnit.NANOSECONDS.toSeconds(
-                                                            endNanos - System.nanoTime()))));
+            long secondsLeft =
+                    Math.max(0, TimeUnit.NANOSECONDS.toSeconds(endNanos - System.nanoTime()));
+            call.terminal().prompt("%6d s left\r".formatted(secondsLeft));
             call.pause(200);
         }
         work.forEach(CompletableFuture::join);
@@ -215,7 +197,6 @@ The exit code is 1 after a fault, and also if a member could not be checked. The
             } catch (StatusRuntimeException e) {
                 if (i == members.size() - 1) {
                     throw new CommandFailure(
-                            ExitCodes.ERROR,
                             "no member takes the last write, so nothing can be judged: "
                                     + RpcErrors.message(e));
                 }

@@ -64,7 +64,7 @@ public final class CheckDatascaleCommand {
             var unused = DefragCommand.defragment(call, Members.given(call));
         }
         if (!writes.errors().isEmpty()) {
-            throw new CommandFailure(ExitCodes.ERROR, "FAIL: too many errors: " + writes.errors());
+            throw new CommandFailure("FAIL: too many errors: " + writes.errors());
         }
         call.terminal()
                 .print(
@@ -80,7 +80,6 @@ public final class CheckDatascaleCommand {
                 .orElseThrow(
                         () ->
                                 new CommandFailure(
-                                        ExitCodes.ERROR,
                                         "FAIL: Could not read process_resident_memory_bytes "
                                                 + when
                                                 + " the put operations."));

@@ -43,7 +43,7 @@ record CheckKeys(Invocation call, KeyRange range) {
                         .setRangeEnd(range.end())
                         .setLimit(1)
                         .build();
-        if (call.client().stub(KVGrpc::newBlockingStub).range(first).getKvsCount() > 0) {
+        if (call.kv().range(first).getKvsCount() > 0) {
             throw new CommandFailure(
                     ExitCodes.INVALID_INPUT,
                     "prefix \"%s\" has keys. Delete with 'etcdctl del --prefix %s' first"

@@ -116,20 +116,13 @@ final class CheckedMember {
 
     private void read(KeyRange wanted, List<String> covered) {
         long floor = seen.highest();
-        var response =
-                client.stub(KVGrpc::newBlockingStub)
-                        .range(
-                                RangeRequest.newBuilder()
-                                        .setKey(wanted.key())
-                                        .setRangeEnd(wanted.end())
-                                        .build());
+        var request =
+                RangeRequest.newBuilder().setKey(wanted.key()).setRangeEnd(wanted.end()).build();
+        var response = client.stub(KVGrpc::newBlockingStub).range(request);
         Map<String, String> values = new HashMap<>();
-        response.getKvsList()
-                .forEach(
-                        found ->
-                                values.put(
-                                        found.getKey().toStringUtf8(),
-                                        found.getValue().toStringUtf8()));
+        for (var found : response.getKvsList()) {
+            values.put(found.getKey().toStringUtf8(), found.getValue().toStringUtf8());
+        }
         seen.add(
                 new Request(
                         name, false, floor, response.getHeader().getRevision(), covered, values));

@@ -45,13 +45,12 @@ public final class DefragCommand {
                                         .formatted(endpoint, GoTime.of(System.nanoTime() - start)));
             } catch (StatusRuntimeException e) {
                 code = ExitCodes.ERROR;
-                call.terminal()
-                        .note(
-                                "Failed to defragment etcd member[%s]. took %s. (%s)"
-                                        .formatted(
-                                                endpoint,
-                                                GoTime.of(System.nanoTime() - start),
-                                                RpcErrors.message(e)));
+                call.note(
+                        "Failed to defragment etcd member[%s]. took %s. (%s)"
+                                .formatted(
+                                        endpoint,
+                                        GoTime.of(System.nanoTime() - start),
+                                        RpcErrors.message(e)));
             }
         }
         return code;

@@ -16,30 +16,27 @@ public final class DowngradeCommands {
     private DowngradeCommands() {}
 
     public static Command command() {
-Command validate = Command.of(
+        return Command.group(
+                "downgrade",
+                "Prepares a cluster of etcd for an earlier minor version. MetaStore refuses it.",
+                Command.of(
                                 "validate",
                                 "<version>",
                                 "Checks whether the cluster can change to an earlier version.",
                                 call -> send(call, DowngradeAction.VALIDATE, version(call)))
-                        .examples("downgrade validate 3.6");
-Command enable = Command.of(
+                        .examples("downgrade validate 3.6"),
+                Command.of(
                                 "enable",
                                 "<version>",
                                 "Starts a downgrade. Replace the programs of the members afterwards,"
                                         + " one after the other.",
                                 call -> send(call, DowngradeAction.ENABLE, version(call)))
-                        .examples("downgrade enable 3.6");
-Command cancel = Command.of(
+                        .examples("downgrade enable 3.6"),
+                Command.of(
                         "cancel",
                         "",
                         "Cancels a downgrade that has been enabled.",
-                        call -> send(call, DowngradeAction.CANCEL, ""));
-        return Command.group(
-                "downgrade",
-                "Prepares a cluster of etcd for an earlier minor version. MetaStore refuses it.",
-                validate,
-                enable,
-                cancel);
+                        call -> send(call, DowngradeAction.CANCEL, "")));
     }
 
     private static String version(Invocation call) {

@@ -1,6 +1,5 @@
 package io.metastore.cli.etcdctl.cluster;
 
-import com.google.protobuf.Message;
 import io.metastore.cli.output.Answer;
 import io.metastore.cli.output.GoJson;
 import io.metastore.cli.output.Lines;
@@ -30,11 +29,6 @@ record EndpointAnswer<T>(List<T> reports, Layout<T> layout) implements Answer {
             Function<T, List<String>> cells,
             BiConsumer<T, Lines> fields,
             Function<T, Map<String, @Nullable Object>> json) {}
-
-    @Override
-    public Message message() {
-        throw Answer.unsupported("protobuf");
-    }
 
     @Override
     public void simple(Lines lines) {

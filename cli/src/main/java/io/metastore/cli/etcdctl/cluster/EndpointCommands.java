@@ -46,7 +46,10 @@ public final class EndpointCommands {
                     report -> json(report, "HashKV"));
 
     public static Command command() {
-Command status = Command.of(
+        return Command.group(
+                        "endpoint",
+                        "Shows the status, health and data hash of members.",
+                        Command.of(
                                         "status",
                                         "",
                                         "Shows each member's role, Raft term and index, database size and errors.",
@@ -55,8 +58,9 @@ Command status = Command.of(
 """
 The version is that of etcd's interface. As metastore, the command adds MetaStore's own version and the level of the cluster; see metastore upgrade --help.
 Further columns show a snapshot that is being sent, priorities for the lead other than 1, and the modes of a standby.""")
-                                .examples("endpoint status --cluster -w table");
-Command hashkv = Command.of(
+                                .examples("endpoint status --cluster -w table"),
+                        EndpointHealthCommand.command(),
+                        Command.of(
                                         "hashkv",
                                         "",
                                         "Shows the hash of each member's history up to a revision.",
@@ -68,13 +72,7 @@ Command hashkv = Command.of(
                                                 "rev",
                                                 0,
                                                 "Hash the history up to this revision; 0 means each member's latest."))
-                                .examples("endpoint hashkv --cluster --rev 1000 -w table");
-        return Command.group(
-                        "endpoint",
-                        "Shows the status, health and data hash of members.",
-                        status,
-                        EndpointHealthCommand.command(),
-                        hashkv)
+                                .examples("endpoint hashkv --cluster --rev 1000 -w table"))
                 .with(Members.CLUSTER);
     }
 
@@ -118,8 +116,7 @@ Command hashkv = Command.of(
                 reports.add(new Report<>(endpoint, response));
             } catch (StatusRuntimeException e) {
                 code = ExitCodes.ERROR;
-                call.terminal()
-                        .note(
+                call.note(
                                 "Failed to get the %s of endpoint %s (%s)"
                                         .formatted(what, endpoint, RpcErrors.message(e)));
             }

@@ -92,7 +92,7 @@ final class EndpointHealthCommand {
             call.print(new EndpointAnswer<>(all, LAYOUT));
         }
         if (!members.complete() || !all.stream().allMatch(Health::isGood)) {
-            throw new CommandFailure(ExitCodes.ERROR, "unhealthy cluster");
+            throw new CommandFailure("unhealthy cluster");
         }
         return ExitCodes.OK;
     }
@@ -101,10 +101,9 @@ final class EndpointHealthCommand {
         if (health.isGood()) {
             call.terminal().print(health.goodLine());
         } else {
-            call.terminal()
-                    .note(
-                            "%s is unhealthy: failed to commit proposal: %s"
-                                    .formatted(health.endpoint(), health.error()));
+            call.note(
+                    "%s is unhealthy: failed to commit proposal: %s"
+                            .formatted(health.endpoint(), health.error()));
         }
     }
 

@@ -34,7 +34,10 @@ public final class MemberCommands {
     private MemberCommands() {}
 
     public static Command command() {
-Command list = Command.of("list", "", "Lists the members of the cluster.", MemberCommands::list)
+        return Command.group(
+                "member",
+                "Lists, adds, promotes, updates and removes members of a running cluster.",
+                Command.of("list", "", "Lists the members of the cluster.", MemberCommands::list)
                         .explained(
                                 "A member that has not started yet has no name and no client URLs.")
                         .with(
@@ -43,8 +46,8 @@ Command list = Command.of("list", "", "Lists the members of the cluster.", Membe
                                         "l",
                                         Consistency.class,
                                         "l for a linearizable read, s for a serializable one."))
-                        .examples("member list -w table");
-Command add = Command.of(
+                        .examples("member list -w table"),
+                Command.of(
                                 "add",
                                 "<name>",
                                 "Adds a member, and prints the settings to start it with.",
@@ -56,16 +59,16 @@ Command add = Command.of(
                                 Flag.bool(
                                         "learner",
                                         "Add the member as a non-voting learner; promote it later."))
-                        .examples("member add m4 --peer-urls http://10.0.0.4:2380 --learner");
-Command promote = Command.of(
+                        .examples("member add m4 --peer-urls http://10.0.0.4:2380 --learner"),
+                Command.of(
                                 "promote",
                                 "<memberID>",
                                 "Promotes a learner to a voting member.",
                                 MemberCommands::promote)
                         .explained(
                                 "Fails until the learner has caught up with the leader; retry until it succeeds.")
-                        .examples("member promote 8e9e05c52164694d");
-Command update = Command.of(
+                        .examples("member promote 8e9e05c52164694d"),
+                Command.of(
                                 "update",
                                 "<memberID>",
                                 "Changes the peer URLs of a member.",
@@ -74,23 +77,15 @@ Command update = Command.of(
                                 "Afterwards, restart the member with a matching --listen-peer-urls.")
                         .with(PEER_URLS)
                         .examples(
-                                "member update 8e9e05c52164694d --peer-urls http://10.0.0.4:2381");
-Command remove = Command.of(
+                                "member update 8e9e05c52164694d --peer-urls http://10.0.0.4:2381"),
+                Command.of(
                                 "remove",
                                 "<memberID>",
                                 "Removes a member from the cluster. The member stops.",
                                 MemberCommands::remove)
                         .explained(
                                 "Its data cannot be reused. To bring the member back, add it again and start it with an empty data directory.")
-                        .examples("member remove 8e9e05c52164694d");
-        return Command.group(
-                "member",
-                "Lists, adds, promotes, updates and removes members of a running cluster.",
-                list,
-                add,
-                promote,
-                update,
-                remove);
+                        .examples("member remove 8e9e05c52164694d"));
     }
 
     private static int print(Invocation call, Function<MemberRequests, MembersAnswer> request) {
@@ -126,7 +121,7 @@ Command remove = Command.of(
             return call.arguments().word(0, MemberId::parse).value();
         }
         String word =
-                call.arguments().words(count -> count == 1, "member ID is not provided").get(0);
+                call.word("member ID is not provided");
         try {
             return Numbers.hexadecimal(word, "ParseUint");
         } catch (IllegalArgumentException wrong) {

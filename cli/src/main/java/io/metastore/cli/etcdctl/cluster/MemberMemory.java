@@ -21,7 +21,7 @@ final class MemberMemory {
         try {
             return in(call.page(endpoint, "/metrics"));
         } catch (IOException e) {
-            call.terminal().note(Reasons.of(e));
+            call.note(Reasons.of(e));
             return OptionalDouble.empty();
         }
     }

@@ -81,7 +81,7 @@ record Members(List<String> endpoints, boolean complete) {
         // Etcdctl leaves out members that have never started, but only gets a list from a majority.
         boolean complete = missing.isEmpty() || (call.isEtcdctl() && isConfirmed(call, members));
         if (!complete) {
-            missing.forEach(member -> call.terminal().note(member.message()));
+            missing.forEach(member -> call.note(member.message()));
         }
         return new Members(
                 members.stream().map(Member::getClientURLsList).flatMap(List::stream).toList(),

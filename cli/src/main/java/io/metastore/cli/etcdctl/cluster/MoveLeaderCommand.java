@@ -28,10 +28,7 @@ public final class MoveLeaderCommand {
     }
 
     private static int run(Invocation call) {
-        String word =
-                call.arguments()
-                        .words(count -> count == 1, "move-leader command needs 1 argument")
-                        .get(0);
+        String word = call.word("move-leader command needs 1 argument");
         long target;
         try {
             target = Numbers.hexadecimal(word, "ParseUint");

@@ -1,7 +1,6 @@
 package io.metastore.cli.etcdctl.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.protobuf.Message;
 import io.metastore.api.admin.ChangedSetting;
 import io.metastore.api.admin.LogLevelResponse;
 import io.metastore.api.admin.ReloadSettingsResponse;
@@ -68,11 +67,6 @@ record SettingsAnswer(List<Report> reports) implements Answer {
         fields.put("configured", response.getConfigured());
         fields.put("remainingSeconds", seconds);
         return new Report(List.of(endpoint + ": " + response.getLogLevel() + until), fields);
-    }
-
-    @Override
-    public Message message() {
-        throw Answer.unsupported("protobuf");
     }
 
     @Override

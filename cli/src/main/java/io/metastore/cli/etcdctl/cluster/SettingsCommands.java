@@ -41,14 +41,16 @@ public final class SettingsCommands {
     private SettingsCommands() {}
 
     public static Command settings() {
-Command show = Command.of(
+        Command show =
+                Command.of(
                                 "show",
                                 "",
                                 "Shows the settings in effect that do not have their defaults.",
                                 SettingsCommands::show)
                         .with(Members.CLUSTER)
                         .examples("settings show", "settings show --cluster -w json");
-Command reload = Command.of(
+        Command reload =
+                Command.of(
                                 "reload",
                                 "",
                                 "Lets members read their configuration files again.",
@@ -77,8 +79,7 @@ Command reload = Command.of(
     }
 
     private static int show(Invocation call) {
-        var unused =
-                call.arguments().words(count -> count == 0, "settings show takes no arguments");
+        call.refuseWords("settings show takes no arguments");
         return atEach(
                 call,
                 (endpoint, member) -> {
@@ -95,11 +96,7 @@ Command reload = Command.of(
     }
 
     private static int reload(Invocation call) {
-        var unused =
-                call.arguments()
-                        .words(
-                                count -> count == 0,
-                                "settings reload takes no arguments; each member reads its own file");
+        call.refuseWords("settings reload takes no arguments; each member reads its own file");
         var request = ReloadSettingsRequest.getDefaultInstance();
         return atEach(
                 call,
@@ -109,10 +106,9 @@ Command reload = Command.of(
 
     private static int changeLevel(Invocation call) {
         List<String> words =
-                call.arguments()
-                        .words(
-                                count -> count <= 1,
-                                "log-level takes one level, as in: log-level debug --for 10m");
+                call.words(
+                        count -> count <= 1,
+                        "log-level takes one level, as in: log-level debug --for 10m");
         String level = String.join("", words);
         if (level.isEmpty() && call.arguments().isGiven("for")) {
             throw CommandFailure.arguments("--for needs a level, as in: log-level debug --for 10m");
@@ -139,11 +135,11 @@ Command reload = Command.of(
             try (Client member = call.connectTo(endpoint)) {
                 reports.add(request.apply(endpoint, member.stub(SettingsGrpc::newBlockingStub)));
             } catch (StatusRuntimeException | CommandFailure e) {
-                call.terminal().note(ControlCharacters.escaped(endpoint + ": " + reason(e)));
+                call.note(ControlCharacters.escaped(endpoint + ": " + reason(e)));
                 last = e;
             } catch (ToolFailure e) {
                 // It names the page or the file.
-                call.terminal().note(ControlCharacters.escaped(reason(e)));
+                call.note(ControlCharacters.escaped(reason(e)));
             }
         }
         if (last != null && reports.isEmpty()) {

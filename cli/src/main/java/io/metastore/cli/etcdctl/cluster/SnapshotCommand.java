@@ -31,10 +31,7 @@ public final class SnapshotCommand {
     }
 
     private static int save(Invocation call) {
-        String name =
-                call.arguments()
-                        .words(count -> count == 1, "snapshot save expects one argument <filename>")
-                        .get(0);
+        String name = call.word("snapshot save expects one argument <filename>");
         List<String> endpoints = Members.given(call);
         if (endpoints.size() > 1) {
             throw failed(

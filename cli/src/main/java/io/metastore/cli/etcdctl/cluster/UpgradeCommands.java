@@ -40,41 +40,36 @@ public final class UpgradeCommands {
     private UpgradeCommands() {}
 
     public static Command command() {
-Command status = Command.of(
-                                        "status",
-                                        "",
-                                        "Shows the programs of all members, the level of the"
-                                                + " cluster and the next step.",
-                                        UpgradeCommands::status)
-                                .explained(STATUS)
-                                .examples("upgrade status", "upgrade status -w json");
-Command finish = Command.of(
-                                        "finish",
-                                        "",
-                                        "Raises the level of the cluster to that of its new"
-                                                + " programs.",
-                                        UpgradeCommands::finish)
-                                .explained(FINISH)
-                                .with(Flag.bool("yes", "Finish without a question.").or('y'))
-                                .examples("upgrade finish", "upgrade finish --user root --yes");
-        return Command.group(
-                        NAME,
-                        "Shows and finishes an upgrade of MetaStore.",
-                        status,
-                        finish)
+        Command status =
+                Command.of(
+                                "status",
+                                "",
+                                "Shows the programs of all members, the level of the"
+                                        + " cluster and the next step.",
+                                UpgradeCommands::status)
+                        .explained(STATUS)
+                        .examples("upgrade status", "upgrade status -w json");
+        Command finish =
+                Command.of(
+                                "finish",
+                                "",
+                                "Raises the level of the cluster to that of its new" + " programs.",
+                                UpgradeCommands::finish)
+                        .explained(FINISH)
+                        .with(Flag.bool("yes", "Finish without a question.").or('y'))
+                        .examples("upgrade finish", "upgrade finish --user root --yes");
+        return Command.group(NAME, "Shows and finishes an upgrade of MetaStore.", status, finish)
                 .explained(STEPS);
     }
 
     private static int status(Invocation call) {
-        var unused =
-                call.arguments().words(count -> count == 0, "upgrade status takes no arguments");
+        call.refuseWords("upgrade status takes no arguments");
         call.print(new UpgradeStatusAnswer(readStatus(call)));
         return ExitCodes.OK;
     }
 
     private static int finish(Invocation call) {
-        var unused =
-                call.arguments().words(count -> count == 0, "upgrade finish takes no arguments");
+        call.refuseWords("upgrade finish takes no arguments");
         call.output().requireOneOf("simple", "table", "json", "protobuf");
         boolean asks = !call.arguments().isOn("yes");
         call.print(new UpgradeFinishAnswer(asks ? raiseIfConfirmed(call) : raise(call)));
@@ -92,12 +87,10 @@ Command finish = Command.of(
         }
         if (status.getObstaclesCount() > 0) {
             throw new CommandFailure(
-                    ExitCodes.ERROR,
                     "cannot finish the upgrade: " + String.join("; ", status.getObstaclesList()));
         }
         if (!call.terminal().interaction().answers()) {
             throw new CommandFailure(
-                    ExitCodes.ERROR,
                     "there is no way back from a finished upgrade, and no terminal to ask on;"
                             + " confirm with --yes");
         }
@@ -106,8 +99,7 @@ Command finish = Command.of(
                                 + "Raise the cluster from level %d to level %d?")
                         .formatted(status.getLevel(), status.getTargetLevel());
         if (!call.terminal().confirm(question)) {
-            throw new CommandFailure(
-                    ExitCodes.ERROR, "the cluster stays at level " + status.getLevel());
+            throw new CommandFailure("the cluster stays at level " + status.getLevel());
         }
         return raise(call);
     }

@@ -31,7 +31,8 @@ public final class ContextCommands {
     private ContextCommands() {}
 
     public static Command command() {
-Command add = Command.of(
+        Command add =
+                Command.of(
                                 "add",
                                 "<name>",
                                 "Stores --endpoints, --user, --cacert and other flags for a"
@@ -42,7 +43,8 @@ Command add = Command.of(
                                 "context add live --endpoints https://10.1.0.1:2379 --user alice"
                                         + " --cacert ca.crt",
                                 "get greeting --context live");
-Command use = Command.of(
+        Command use =
+                Command.of(
                                 "use",
                                 "<name>",
                                 "Uses a context for all later commands.",
@@ -62,9 +64,7 @@ Command use = Command.of(
     }
 
     private static String name(Invocation call) {
-        return call.arguments()
-                .words(count -> count == 1, "the name of one context is needed")
-                .get(0);
+        return call.word("the name of one context is needed");
     }
 
     private static int add(Invocation call) {
@@ -105,30 +105,20 @@ Command use = Command.of(
     }
 
     private static void report(Invocation call, Contexts contexts) {
-        call.terminal().note("commands use the context " + contexts.current());
+        call.note("commands use the context " + contexts.current());
     }
 
     private static int list(Invocation call) {
         Contexts contexts = file(call).read();
-        contexts.all()
-                .forEach(
-                        (name, flags) ->
-                                call.terminal()
-                                        .print(
-                                                "%s %s  %s  %s%n"
-                                                        .formatted(
-                                                                name.equals(contexts.current())
-                                                                        ? "*"
-                                                                        : " ",
-                                                                name,
-                                                                flags.get("endpoints"),
-                                                                flags.getOrDefault("user", "")
-                                                                        + (flags.containsKey(
-                                                                                        "tenant")
-                                                                                ? " in tenant "
-                                                                                        + flags.get(
-                                                                                                "tenant")
-                                                                                : ""))));
+        for (var context : contexts.all().entrySet()) {
+            String name = context.getKey();
+            Map<String, String> flags = context.getValue();
+            String mark = name.equals(contexts.current()) ? "*" : " ";
+            String tenant = flags.containsKey("tenant") ? " in tenant " + flags.get("tenant") : "";
+            String user = flags.getOrDefault("user", "") + tenant;
+            call.terminal()
+                    .print("%s %s  %s  %s%n".formatted(mark, name, flags.get("endpoints"), user));
+        }
         return ExitCodes.OK;
     }
 

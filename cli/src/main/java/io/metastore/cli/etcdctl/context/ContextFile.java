@@ -1,7 +1,6 @@
 package io.metastore.cli.etcdctl.context;
 
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
 import io.metastore.input.YamlFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,7 +106,6 @@ record ContextFile(Path path) {
     }
 
     private CommandFailure failed(String action, Exception cause) {
-        return new CommandFailure(
-                ExitCodes.ERROR, "cannot %s %s: %s".formatted(action, path, cause.getMessage()));
+        return new CommandFailure("cannot %s %s: %s".formatted(action, path, cause.getMessage()));
     }
 }

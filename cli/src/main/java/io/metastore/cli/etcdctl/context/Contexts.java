@@ -1,7 +1,6 @@
 package io.metastore.cli.etcdctl.context;
 
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -101,7 +100,6 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
         Map<String, String> context = all.get(name);
         if (context == null) {
             throw new CommandFailure(
-                    ExitCodes.ERROR,
                     "there is no context \"%s\"; known are %s".formatted(name, all.keySet()));
         }
         return context;

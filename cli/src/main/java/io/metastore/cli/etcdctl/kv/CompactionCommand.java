@@ -4,7 +4,6 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.admin.RevisionAtResponse;
 import io.metastore.api.etcdserverpb.CompactionRequest;
-import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
@@ -40,27 +39,24 @@ public final class CompactionCommand {
         if (call.arguments().isGiven(KEEP)) {
             return keep(call);
         }
-        String text =
-                call.arguments()
-                        .words(count -> count == 1, "compaction command needs 1 argument")
-                        .get(0);
+        String text = call.word("compaction command needs 1 argument");
         long revision;
         try {
             revision = Numbers.decimal(text);
         } catch (IllegalArgumentException wrong) {
-            throw new CommandFailure(ExitCodes.ERROR, String.valueOf(wrong.getMessage()));
+            throw new CommandFailure(String.valueOf(wrong.getMessage()));
         }
         return compact(call, revision);
     }
 
     /** Meant to be run regularly, so having nothing to do is no failure. */
     private static int keep(Invocation call) {
-        call.arguments().words(count -> count == 0, "--keep and a revision exclude each other");
+        call.words(count -> count == 0, "--keep and a revision exclude each other");
         Instant time;
         try {
             time = Instant.now().minus(Times.duration(call.arguments().text(KEEP)));
         } catch (IllegalArgumentException wrong) {
-            throw new CommandFailure(ExitCodes.ERROR, "--keep needs " + wrong.getMessage());
+            throw new CommandFailure("--keep needs " + wrong.getMessage());
         }
         // The rest of that second is still to be kept.
         time = time.minusSeconds(1);
@@ -74,7 +70,7 @@ public final class CompactionCommand {
                 throw failure;
             }
         }
-        call.terminal().note("nothing to compact: the history is no longer than that");
+        call.note("nothing to compact: the history is no longer than that");
         return ExitCodes.OK;
     }
 
@@ -84,7 +80,7 @@ public final class CompactionCommand {
                         .setRevision(revision)
                         .setPhysical(call.arguments().isOn("physical"))
                         .build();
-        var unused = call.client().stub(KVGrpc::newBlockingStub).compact(request);
+        var unused = call.kv().compact(request);
         call.terminal().print("compacted revision " + revision + "\n");
         return ExitCodes.OK;
     }

@@ -1,7 +1,6 @@
 package io.metastore.cli.etcdctl.kv;
 
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
-import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
@@ -49,10 +48,9 @@ public final class DelCommand {
             return ExitCodes.OK;
         }
         if (!arguments.isOn("yes") && !isConfirmed(call, request)) {
-            throw new CommandFailure(ExitCodes.ERROR, "nothing was deleted");
+            throw new CommandFailure("nothing was deleted");
         }
-        call.print(
-                new DeleteAnswer(call.client().stub(KVGrpc::newBlockingStub).deleteRange(request)));
+        call.print(new DeleteAnswer(call.kv().deleteRange(request)));
         return ExitCodes.OK;
     }
 
@@ -74,18 +72,12 @@ public final class DelCommand {
     /** A second word is often a mistake: it looks like a second key, but ends a range. */
     private static void warn(Invocation call) {
         List<String> words = call.arguments().words();
-        call.terminal()
-                .note(
-                        ("Warning: Keys between \"%s\" and \"%s\" will be deleted. Please interrupt"
-                                        + " the command within next 2 seconds to cancel. You can"
-                                        + " provide `--range` flag to avoid the delay.")
-                                .formatted(words.get(0), words.get(1)));
-        try {
-            Thread.sleep(WARNING_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCodes.INTERRUPTED, "interrupted");
-        }
+        call.note(
+                ("Warning: Keys between \"%s\" and \"%s\" will be deleted. Please interrupt"
+                                + " the command within next 2 seconds to cancel. You can"
+                                + " provide `--range` flag to avoid the delay.")
+                        .formatted(words.get(0), words.get(1)));
+        call.pause(WARNING_MILLIS);
     }
 
     static DeleteRangeRequest request(Arguments arguments) {

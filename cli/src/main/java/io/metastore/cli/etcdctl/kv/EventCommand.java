@@ -5,7 +5,6 @@ import io.metastore.api.mvccpb.Event;
 import io.metastore.cli.command.ChildProcess;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.output.GoQuote;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +29,6 @@ final class EventCommand {
                             .await();
             if (code != 0) {
                 throw new CommandFailure(
-                        ExitCodes.ERROR,
                         "command %s error (exit status %d)".formatted(command, code));
             }
         }

@@ -65,7 +65,7 @@ public final class GetCommand {
         RangeResponse response =
                 arguments.isOn("stream")
                         ? streamed(call.client(), request)
-                        : call.client().stub(KVGrpc::newBlockingStub).range(request);
+                        : call.kv().range(request);
         call.print(new RangeAnswer(decoder.apply(response), valuesOnly, arguments.isOn("text")));
         boolean found =
                 response.getKvsCount() > 0 || (request.getCountOnly() && response.getCount() > 0);

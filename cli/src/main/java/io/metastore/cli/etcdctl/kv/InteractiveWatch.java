@@ -65,11 +65,11 @@ final class InteractiveWatch {
                 }
             }
         } catch (CommandFailure failed) {
-            call.terminal().note("Error: " + failed.getMessage());
+            call.note("Error: " + failed.getMessage());
         } catch (StatusRuntimeException ended) {
             // When the command ends, it cancels all watchers.
             if (ended.getStatus().getCode() != Status.Code.CANCELLED) {
-                call.terminal().note("watch has ended: " + ended.getStatus().getDescription());
+                call.note("watch has ended: " + ended.getStatus().getDescription());
             }
         }
     }

@@ -59,7 +59,6 @@ final class PastRevision {
         String text = call.arguments().text(TimeFlags.SINCE);
         reasons.forEach(call.terminal()::note);
         throw new CommandFailure(
-                ExitCodes.ERROR,
                 "no member in --endpoints knows the revision of %s. Use --rev."
                         .formatted(text.matches("\\d[\\d.dhms]*") ? text + " ago" : text));
     }

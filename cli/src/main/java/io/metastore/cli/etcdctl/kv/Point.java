@@ -1,7 +1,6 @@
 package io.metastore.cli.etcdctl.kv;
 
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
 import io.metastore.text.Times;
 import java.time.Clock;
 import java.time.Instant;
@@ -31,7 +30,7 @@ public record Point(long revision, @Nullable Instant second) {
         }
         long revision = Long.parseLong(text.strip());
         if (revision < 2) {
-            throw new CommandFailure(ExitCodes.ERROR, "--before: the first write has revision 2");
+            throw new CommandFailure("--before: the first write has revision 2");
         }
         return of(revision - 1);
     }
@@ -40,7 +39,7 @@ public record Point(long revision, @Nullable Instant second) {
         try {
             return Times.parse(text, Clock.system(ZoneId.systemDefault()));
         } catch (IllegalArgumentException wrong) {
-            throw new CommandFailure(ExitCodes.ERROR, "--" + flag + ": " + wrong.getMessage());
+            throw new CommandFailure("--" + flag + ": " + wrong.getMessage());
         }
     }
 }

@@ -63,11 +63,11 @@ public final class PutCommand {
             try {
                 return ByteString.copyFrom(Files.readAllBytes(file));
             } catch (IOException e) {
-                throw new CommandFailure(ExitCodes.ERROR, "cannot read " + Reasons.of(file, e));
+                throw new CommandFailure("cannot read " + Reasons.of(file, e));
             }
         }
         if (call.terminal().interaction().answers()) {
-            call.terminal().note("Enter the value, and press Ctrl-D in a new line to finish.");
+            call.note("Enter the value, and press Ctrl-D in a new line to finish.");
         }
         return input(call.terminal().readAll());
     }

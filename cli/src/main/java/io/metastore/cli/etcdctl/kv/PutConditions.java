@@ -4,7 +4,6 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.Compare.CompareTarget;
-import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.api.etcdserverpb.LeaseRevokeRequest;
@@ -18,7 +17,6 @@ import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
 import java.util.List;
 import java.util.Set;
@@ -98,7 +96,7 @@ record PutConditions(Invocation call) {
     private PutResponse sendIf(PutRequest request) {
         boolean isNew = call.arguments().isOn("new");
         boolean hasRevision = call.arguments().isGiven("if-revision");
-        var keys = call.client().stub(KVGrpc::newBlockingStub);
+        var keys = call.kv();
         if (!isNew && !hasRevision) {
             return keys.put(request);
         }
@@ -138,6 +136,6 @@ record PutConditions(Invocation call) {
                                 .formatted(
                                         expected == 0 ? "exists already" : "has changed",
                                         current.get(0).getModRevision());
-        return new CommandFailure(ExitCodes.ERROR, message);
+        return new CommandFailure(message);
     }
 }

@@ -10,7 +10,6 @@ import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
 import io.metastore.text.Times;
 import java.time.Instant;
@@ -48,16 +47,13 @@ public final class TimeFlags {
 
     /** The revisions of all points that the flags name. */
     public static List<Long> revisions(Invocation call, boolean serializable) {
-        return points(call).stream()
-                .map(
-                        point ->
-                                point.second() == null
-                                        ? point.revision()
-                                        : stateAt(
-                                                call,
-                                                point.second(),
-                                                ask(call, point.second(), serializable)))
-                .toList();
+        return points(call).stream().map(point -> revisionOf(call, point, serializable)).toList();
+    }
+
+    private static long revisionOf(Invocation call, Point point, boolean serializable) {
+        return point.second() == null
+                ? point.revision()
+                : stateAt(call, point.second(), ask(call, point.second(), serializable));
     }
 
     /** The values of {@code --rev}, {@code --at} or {@code --before}. */
@@ -79,7 +75,7 @@ public final class TimeFlags {
     /** Like {@link #chosen}, but refuses a time before the first write, which is mostly a typo. */
     public static long stateAt(Invocation call, Instant time, RevisionAtResponse response) {
         if (!response.getObstacle().isEmpty()) {
-            throw new CommandFailure(ExitCodes.ERROR, unknown(time, response));
+            throw new CommandFailure(unknown(time, response));
         }
         return chosen(call, time, response);
     }
@@ -111,9 +107,9 @@ public final class TimeFlags {
     /** Tells the user the revision of a time and returns it, or fails with the obstacle. */
     public static long chosen(Invocation call, Instant time, RevisionAtResponse response) {
         if (response.getRevision() == 0) {
-            throw new CommandFailure(ExitCodes.ERROR, unknown(time, response));
+            throw new CommandFailure(unknown(time, response));
         }
-        call.terminal().note(Times.chosen(time, ZoneId.systemDefault(), response.getRevision()));
+        call.note(Times.chosen(time, ZoneId.systemDefault(), response.getRevision()));
         return response.getRevision();
     }
 

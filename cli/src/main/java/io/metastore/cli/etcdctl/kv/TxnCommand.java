@@ -1,7 +1,6 @@
 package io.metastore.cli.etcdctl.kv;
 
 import com.google.protobuf.ByteString;
-import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.cli.command.Command;
@@ -54,11 +53,10 @@ public final class TxnCommand {
     }
 
     private static int run(Invocation call) {
-        var unused =
-                call.arguments().words(count -> count == 0, "txn command does not accept argument");
+        call.refuseWords("txn command does not accept argument");
         String file = call.arguments().text(FILE);
         TxnRequest txn = file.isEmpty() ? read(call) : read(Path.of(file), call.terminal());
-        call.print(new TxnAnswer(call.client().stub(KVGrpc::newBlockingStub).txn(txn)));
+        call.print(new TxnAnswer(call.kv().txn(txn)));
         return ExitCodes.OK;
     }
 
@@ -71,7 +69,7 @@ public final class TxnCommand {
                 return parse(text);
             }
         } catch (IOException e) {
-            throw new CommandFailure(ExitCodes.ERROR, "cannot read " + Reasons.of(file, e));
+            throw new CommandFailure("cannot read " + Reasons.of(file, e));
         } catch (InvalidInputException invalid) {
             throw new CommandFailure(ExitCodes.INVALID_INPUT, file + ": " + invalid.reason());
         }
@@ -136,7 +134,7 @@ public final class TxnCommand {
         if (call.isEtcdctl()) {
             return new CommandFailure(ExitCodes.INVALID_INPUT, "EOF");
         }
-        call.terminal().note("A transaction has three parts, each followed by an empty line.");
+        call.note("A transaction has three parts, each followed by an empty line.");
         return new CommandFailure(
                 ExitCodes.INVALID_INPUT,
                 call.terminal().in().line() == 0

@@ -69,7 +69,7 @@ public final class WatchCommand {
     /** Prints a response that is not only the confirmation of a request. */
     static void show(Invocation call, WatchResponse response) {
         if (response.getCanceled()) {
-            call.terminal().note("watch was canceled (" + reason(response) + ")");
+            call.note("watch was canceled (" + reason(response) + ")");
         } else if (response.getEventsCount() == 0) {
             call.terminal().print("progress notify: " + response.getHeader().getRevision() + "\n");
         }

@@ -11,7 +11,6 @@ import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.cli.command.Client;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -71,7 +70,6 @@ public final class WatchStream implements AutoCloseable {
                 }
                 if (response.getCanceled()) {
                     throw new CommandFailure(
-                            ExitCodes.ERROR,
                             "the server has canceled the reading of the history: "
                                     + response.getCancelReason());
                 }

@@ -32,12 +32,7 @@ final class KeepAliveCommand {
     }
 
     private static int run(Invocation call) {
-        String word =
-                call.arguments()
-                        .words(
-                                count -> count == 1,
-                                "lease keep-alive command needs lease ID as argument")
-                        .get(0);
+        String word = call.word("lease keep-alive command needs lease ID as argument");
         long lease = Numbers.lease(word);
         boolean once = call.arguments().isOn("once");
         long endNanos = System.nanoTime();

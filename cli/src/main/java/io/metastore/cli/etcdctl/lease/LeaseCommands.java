@@ -39,7 +39,7 @@ public final class LeaseCommands {
     }
 
     private static String word(Invocation call, String message) {
-        return call.arguments().words(count -> count == 1, message).get(0);
+        return call.word(message);
     }
 
     private static int grant(Invocation call) {
@@ -78,7 +78,7 @@ public final class LeaseCommands {
                 if (ids.size() == 1) {
                     throw e;
                 }
-                call.terminal().note("Error: %016x: %s".formatted(id, e.getMessage()));
+                call.note("Error: %016x: %s".formatted(id, e.getMessage()));
                 code = e.exitCode();
             }
         }
@@ -97,8 +97,7 @@ public final class LeaseCommands {
     }
 
     private static CommandFailure failed(String what, StatusRuntimeException cause) {
-        return new CommandFailure(
-                ExitCodes.ERROR, "%s (%s)".formatted(what, RpcErrors.message(cause)));
+        return new CommandFailure("%s (%s)".formatted(what, RpcErrors.message(cause)));
     }
 
     private static int timeToLive(Invocation call) {

@@ -48,7 +48,7 @@ final class LeaseListCommand {
             }
         }
         int count = response.getLeasesCount();
-        call.terminal().note(count + (count == 1 ? " lease" : " leases"));
+        call.note(count + (count == 1 ? " lease" : " leases"));
         return ExitCodes.OK;
     }
 

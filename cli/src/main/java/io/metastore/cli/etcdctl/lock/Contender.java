@@ -2,7 +2,6 @@ package io.metastore.cli.etcdctl.lock;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
-import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
@@ -10,7 +9,6 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.Termination;
 import io.metastore.cli.etcdctl.kv.RangeAnswer;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.client.LockLostException;
 import io.metastore.client.MetaStore;
@@ -45,10 +43,10 @@ record Contender(Invocation call, Session session, Termination termination, Stri
                     .withDescription(e.getMessage())
                     .asRuntimeException();
         } catch (SessionEndedException | LockLostException e) {
-            throw new CommandFailure(ExitCodes.ERROR, "session expired", e);
+            throw new CommandFailure("session expired", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCodes.ERROR, "context canceled", e);
+            throw new CommandFailure("context canceled", e);
         }
     }
 
@@ -59,6 +57,6 @@ record Contender(Invocation call, Session session, Termination termination, Stri
 
     void showKey() {
         var request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key())).build();
-        call.print(new RangeAnswer(call.client().stub(KVGrpc::newBlockingStub).range(request)));
+        call.print(new RangeAnswer(call.kv().range(request)));
     }
 }

@@ -9,7 +9,6 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.etcdctl.kv.RangeAnswer;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Numbers;
 import io.metastore.client.Election;
@@ -36,11 +35,10 @@ public final class ElectCommand {
 
     private static int run(Invocation call) {
         List<String> words =
-                call.arguments()
-                        .words(
-                                count -> count == 1 || count == 2,
-                                "elect takes one election name argument and an optional proposal"
-                                        + " argument");
+                call.words(
+                        count -> count == 1 || count == 2,
+                        "elect takes one election name argument and an optional proposal"
+                                + " argument");
         boolean listens = call.arguments().isOn("listen");
         if (words.size() == 1 && !listens) {
             throw CommandFailure.arguments("no proposal argument but -l not set");
@@ -73,7 +71,7 @@ public final class ElectCommand {
                                                 .build()));
                     }
                 }
-                throw new CommandFailure(ExitCodes.ERROR, "elect: observer lost");
+                throw new CommandFailure("elect: observer lost");
             } catch (StatusRuntimeException lost) {
                 call.reconnectAfter(lost);
             }
@@ -92,7 +90,7 @@ public final class ElectCommand {
                     contender.termination().waited();
                     contender.showKey();
                     won.lost().toCompletableFuture().join();
-                    throw new CommandFailure(ExitCodes.ERROR, "elect: session expired");
+                    throw new CommandFailure("elect: session expired");
                 });
     }
 }

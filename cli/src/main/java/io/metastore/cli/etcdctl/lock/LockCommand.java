@@ -47,11 +47,9 @@ public final class LockCommand {
 
     private static int run(Invocation call) {
         List<String> words =
-                call.arguments()
-                        .words(
-                                count -> count > 0,
-                                "lock takes a lock name argument and an optional command to"
-                                        + " execute");
+                call.words(
+                        count -> count > 0,
+                        "lock takes a lock name argument and an optional command to" + " execute");
         if (!Set.of(STOP, "continue").contains(call.arguments().text(ON_LOST))) {
             throw CommandFailure.arguments("--on-lost can be stop or continue");
         }
@@ -66,7 +64,7 @@ public final class LockCommand {
         }
         contender.showKey();
         lock.lost().toCompletableFuture().join();
-        throw new CommandFailure(ExitCodes.ERROR, "session expired");
+        throw new CommandFailure("session expired");
     }
 
     private static Held lock(Invocation call, Mutex mutex) throws InterruptedException {
@@ -75,14 +73,13 @@ public final class LockCommand {
             return mutex.lock();
         }
         String late = "another client still has the lock after " + call.arguments().text(WAIT);
-        return mutex.tryLock(wait).orElseThrow(() -> new CommandFailure(ExitCodes.ERROR, late));
+        return mutex.tryLock(wait).orElseThrow(() -> new CommandFailure(late));
     }
 
     /** The lock also ends when the session is closed after the command. */
     private static void warn(Invocation call, ChildProcess process) {
         if (process.isAlive()) {
-            call.terminal()
-                    .note("the lock was lost; another client may have it while the command runs");
+            call.note("the lock was lost; another client may have it while the command runs");
         }
     }
 
@@ -103,8 +100,7 @@ public final class LockCommand {
         int code = process.await();
         if (stops && lost.isDone()) {
             stopped.join();
-            throw new CommandFailure(
-                    ExitCodes.ERROR, "the lock was lost, and the command was stopped");
+            throw new CommandFailure("the lock was lost, and the command was stopped");
         }
         if (code != ExitCodes.OK) {
             throw new CommandFailure(code, "exit status " + code);

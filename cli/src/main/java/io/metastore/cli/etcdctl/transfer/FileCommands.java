@@ -68,12 +68,11 @@ public final class FileCommands {
             call.terminal().print(line(key));
             if (call.terminal().out().checkError()) {
                 throw new CommandFailure(
-                        ExitCodes.ERROR,
                         "cannot write to standard output; the export is incomplete");
             }
             count++;
         }
-        call.terminal().note("%d keys of revision %d".formatted(count, keys.revision()));
+        call.note("%d keys of revision %d".formatted(count, keys.revision()));
         return ExitCodes.OK;
     }
 
@@ -86,10 +85,9 @@ public final class FileCommands {
     }
 
     private static int read(Invocation call) {
-        call.arguments()
-                .words(
-                        count -> count == 0,
-                        "import reads its standard input, as in: import < config.json");
+        call.words(
+                count -> count == 0,
+                "import reads its standard input, as in: import < config.json");
         if (!call.terminal().interaction().answers()) {
             call.neverAskForPassword();
         }

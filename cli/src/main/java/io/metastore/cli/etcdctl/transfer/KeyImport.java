@@ -6,7 +6,6 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.Compare.CompareTarget;
-import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
 import io.metastore.api.etcdserverpb.ResponseOp;
@@ -64,10 +63,10 @@ final class KeyImport {
             keys.forEach(this::add);
             writeAhead();
         } catch (CommandFailure | StatusRuntimeException e) {
-            call.terminal().note(counts() + lastImported + failed);
+            call.note(counts() + lastImported + failed);
             throw e;
         }
-        call.terminal().note(counts());
+        call.note(counts());
     }
 
     private String counts() {
@@ -114,7 +113,7 @@ final class KeyImport {
         }
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         batch.forEach(entry -> txn.addSuccess(operation(entry)));
-        var member = call.client().stub(KVGrpc::newBlockingStub);
+        var member = call.kv();
         try {
             count(batch, member.txn(txn.build()));
         } catch (StatusRuntimeException e) {

@@ -12,7 +12,6 @@ import io.metastore.cli.command.Client;
 import io.metastore.cli.etcdctl.kv.KeyRange;
 import io.metastore.cli.etcdctl.kv.WatchStream;
 import io.metastore.cli.flags.CommandFailure;
-import io.metastore.cli.flags.ExitCodes;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -186,7 +185,7 @@ final class Mirror {
             return 0;
         }
         if (response.getCanceled()) {
-            throw new CommandFailure(ExitCodes.ERROR, response.getCancelReason());
+            throw new CommandFailure(response.getCancelReason());
         }
         if (response.getCreated()) {
             return passed;

@@ -41,12 +41,8 @@ public final class MirrorCommand {
                         Flag.text("dest-prefix", "", "Replace --prefix with this prefix."),
                         Flag.bool("no-dest-prefix", "Remove --prefix from the keys."),
                         Flag.integer("rev", 0, "Only copy changes from this revision on."),
-                        new Flag(
-                                "resume",
-                                ' ',
-                                Flag.Kind.BOOL,
-                                "true",
-                                "Keep the progress in a key at the destination."),
+                        Flag.onByDefault(
+                                "resume", "Keep the progress in a key at the destination."),
                         Flag.text(
                                 "state-key",
                                 "",
@@ -59,11 +55,8 @@ public final class MirrorCommand {
                         Flag.text("dest-cacert", "", "Authorities for the destination."),
                         Flag.text("dest-cert", "", "Certificate for the destination."),
                         Flag.text("dest-key", "", "Private key of --dest-cert."),
-                        new Flag(
+                        Flag.onByDefault(
                                 "dest-insecure-transport",
-                                ' ',
-                                Flag.Kind.BOOL,
-                                "true",
                                 "Connect to the destination without TLS."))
                 .examples(
                         "make-mirror --endpoints 10.0.0.1:2379 10.1.0.1:2379",
@@ -92,7 +85,7 @@ public final class MirrorCommand {
             while (true) {
                 String problem = follow(mirror, call, flagsOf(arguments, destination));
                 if (!problem.isEmpty() && !problem.equals(reported)) {
-                    call.terminal().note(problem + "; trying again");
+                    call.note(problem + "; trying again");
                 }
                 reported = problem;
                 pause(call);
@@ -136,11 +129,6 @@ public final class MirrorCommand {
 
     private static void pause(Invocation call) {
         call.disconnect();
-        try {
-            Thread.sleep(RECONNECT_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailure(ExitCodes.INTERRUPTED, "interrupted");
-        }
+        call.pause(RECONNECT_MILLIS);
     }
 }

@@ -23,14 +23,13 @@ record MirrorComparison(MirrorKeys keys, Client source, Client destination, bool
 
     /** Compares the first keys of a range of the source. Returns the rest, if there is one. */
     Optional<KeyRange> next(KeyRange range, MirrorTarget target) {
-        RangeResponse page =
-                source.stub(KVGrpc::newBlockingStub)
-                        .range(
-                                RangeRequest.newBuilder()
-                                        .setKey(range.key())
-                                        .setRangeEnd(range.end())
-                                        .setLimit(PAGE_KEYS)
-                                        .build());
+        var request =
+                RangeRequest.newBuilder()
+                        .setKey(range.key())
+                        .setRangeEnd(range.end())
+                        .setLimit(PAGE_KEYS)
+                        .build();
+        RangeResponse page = source.stub(KVGrpc::newBlockingStub).range(request);
         boolean more = page.getMore() && page.getKvsCount() > 0;
         ByteString end =
                 more ? page.getKvs(page.getKvsCount() - 1).getKey().concat(ZERO) : range.end();

@@ -3,7 +3,6 @@ package io.metastore.cli.etcdctl.undo;
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
-import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.mvccpb.Event;
@@ -59,11 +58,7 @@ final class History {
                         .setKey(range.key())
                         .setRevision(revision)
                         .setCountOnly(true);
-        return call.client()
-                .stub(KVGrpc::newBlockingStub)
-                .range(request.build())
-                .getHeader()
-                .getRevision();
+        return call.kv().range(request.build()).getHeader().getRevision();
     }
 
     /**

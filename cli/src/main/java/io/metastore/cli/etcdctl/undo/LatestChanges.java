@@ -104,7 +104,7 @@ public final class LatestChanges {
         List<Row> deleted = series();
         List<Row> written = List.copyOf(writes.descendingMap().values());
         if (deleted.isEmpty() && written.isEmpty()) {
-            call.terminal().note("No changes were found below this prefix.");
+            call.note("No changes were found below this prefix.");
             return;
         }
         if (call.output().isSimple()) {
@@ -116,14 +116,13 @@ public final class LatestChanges {
         deleted.stream().limit(limit).forEach(row -> print(call, row, true));
         written.stream().limit(limit).forEach(row -> print(call, row, false));
         if (isFull() || written.size() > limit) {
-            call.terminal().note("There are older changes; --limit shows more.");
+            call.note("There are older changes; --limit shows more.");
         }
-        call.terminal()
-                .note(
-                        "To undo the latest %s and all changes since, add: --before %d"
-                                .formatted(
-                                        deleted.isEmpty() ? "write" : "deletion",
-                                        (deleted.isEmpty() ? written : deleted).get(0).revision));
+        call.note(
+                "To undo the latest %s and all changes since, add: --before %d"
+                        .formatted(
+                                deleted.isEmpty() ? "write" : "deletion",
+                                (deleted.isEmpty() ? written : deleted).get(0).revision));
     }
 
     private static void print(Invocation call, Row row, boolean deletion) {

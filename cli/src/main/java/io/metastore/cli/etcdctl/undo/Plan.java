@@ -5,7 +5,6 @@ import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.Compare;
-import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.metastore.api.etcdserverpb.TxnRequest;
@@ -85,13 +84,12 @@ final class Plan {
         boolean dry = call.arguments().isOn("dry-run");
         if (count.equals(RestoreCount.NONE)
                 && !new KeyPages(call.client(), range, seen, false).hasNext()) {
-            call.terminal()
-                    .note(
-                            "no key begins with %s, neither now nor then; a prefix is no pattern, and a leading / counts"
-                                    .formatted(GoQuote.of(prefix)));
+            call.note(
+                    "no key begins with %s, neither now nor then; a prefix is no pattern, and a leading / counts"
+                            .formatted(GoQuote.of(prefix)));
         }
         if (dry || count.equals(RestoreCount.NONE)) {
-            call.terminal().note(count.summary(dry));
+            call.note(count.summary(dry));
             return ExitCodes.OK;
         }
         if (!call.arguments().isOn("yes") && asks.test(count)) {
@@ -100,7 +98,7 @@ final class Plan {
         try {
             writeAll();
         } finally {
-            call.terminal().note(done.summary(false));
+            call.note(done.summary(false));
         }
         return code;
     }
@@ -108,12 +106,11 @@ final class Plan {
     private void requireConsent(RestoreCount count) {
         if (!call.terminal().interaction().answers()) {
             throw new CommandFailure(
-                    ExitCodes.ERROR,
                     "nothing was changed; without a terminal, add --yes (%s)"
                             .formatted(count.summary(true)));
         }
         if (!call.terminal().confirm(count.question())) {
-            throw new CommandFailure(ExitCodes.ERROR, "nothing was changed");
+            throw new CommandFailure("nothing was changed");
         }
     }
 
@@ -130,10 +127,9 @@ final class Plan {
         call.print(difference.line(true));
         if (difference.before().filter(old -> old.getLease() != 0).isPresent()
                 && lease(difference) == 0) {
-            call.terminal()
-                    .note(
-                            "the lease of %s has ended, so the key will stay until it is deleted"
-                                    .formatted(GoQuote.of(difference.key())));
+            call.note(
+                    "the lease of %s has ended, so the key will stay until it is deleted"
+                            .formatted(GoQuote.of(difference.key())));
         }
     }
 
@@ -180,7 +176,7 @@ final class Plan {
             write(batch.subList(batch.size() / 2, batch.size()));
         } else {
             code = ExitCodes.ERROR;
-            call.terminal().note(GoQuote.of(batch.get(0).key()) + " has just changed again");
+            call.note(GoQuote.of(batch.get(0).key()) + " has just changed again");
         }
     }
 
@@ -193,22 +189,20 @@ final class Plan {
                     .setKey(key)
                     .setTarget(Compare.CompareTarget.MOD)
                     .setModRevision(difference.after().map(KeyValue::getModRevision).orElse(0L));
-            difference
-                    .before()
-                    .ifPresentOrElse(
-                            old ->
-                                    txn.addSuccessBuilder()
-                                            .getRequestPutBuilder()
-                                            .setKey(key)
-                                            .setValue(old.getValue())
-                                            .setLease(lease(difference)),
-                            () ->
-                                    txn.addSuccessBuilder()
-                                            .getRequestDeleteRangeBuilder()
-                                            .setKey(key));
+            var operation = txn.addSuccessBuilder();
+            if (difference.before().isPresent()) {
+                ByteString value = difference.before().get().getValue();
+                operation
+                        .getRequestPutBuilder()
+                        .setKey(key)
+                        .setValue(value)
+                        .setLease(lease(difference));
+            } else {
+                operation.getRequestDeleteRangeBuilder().setKey(key);
+            }
         }
         try {
-            return call.client().stub(KVGrpc::newBlockingStub).txn(txn.build()).getSucceeded();
+            return call.kv().txn(txn.build()).getSucceeded();
         } catch (StatusRuntimeException e) {
             String reason = String.valueOf(e.getStatus().getDescription());
             if (reason.equals(EtcdError.LEASE_NOT_FOUND.message())

@@ -87,10 +87,9 @@ Keys get their leases back if these still exist. A key that somebody changes mea
             return backups.withKeys(call, prefix, point, this::undo);
         }
         if (backups != null) {
-            call.terminal()
-                    .note(
-                            "not using the backup, because the history of this cluster has revision %d. For keys of another cluster, see backup export."
-                                    .formatted(revision));
+            call.note(
+                    "not using the backup, because the history of this cluster has revision %d. For keys of another cluster, see backup export."
+                            .formatted(revision));
         }
         history.noteDeletionsInSecond(revision);
         return undo(() -> history.keys(revision));
@@ -106,7 +105,6 @@ Keys get their leases back if these still exist. A key that somebody changes mea
         RevisionAtResponse found = TimeFlags.ask(call, second, false);
         if (found.getRevision() == 1 && (backups == null || found.getObstacle().isEmpty())) {
             throw new CommandFailure(
-                    ExitCodes.ERROR,
                     "that time is before the first write, so all keys would be deleted; run undo without a time to list the changes");
         }
         return found.getObstacle().isEmpty()
@@ -117,11 +115,10 @@ Keys get their leases back if these still exist. A key that somebody changes mea
     private long lacking(String reason) {
         if (backups == null) {
             throw new CommandFailure(
-                    ExitCodes.ERROR,
                     reason
                             + "\nIf there is a continuous backup, add --backup LOCATION. Without a time, undo lists the revisions that it can take back.");
         }
-        call.terminal().note("using the backup, because " + reason);
+        call.note("using the backup, because " + reason);
         return 0;
     }
 
@@ -144,10 +141,9 @@ Keys get their leases back if these still exist. A key that somebody changes mea
         if (compacted > 0 && backups != null) {
             backups.readLatest(call, prefix, compacted, list);
         } else if (compacted > 0) {
-            call.terminal()
-                    .note(
-                            "The changes up to revision %d are compacted. If there is a continuous backup, add --backup LOCATION."
-                                    .formatted(compacted));
+            call.note(
+                    "The changes up to revision %d are compacted. If there is a continuous backup, add --backup LOCATION."
+                            .formatted(compacted));
         }
         list.print(call);
         return ExitCodes.OK;

@@ -24,11 +24,8 @@ public final class ConnectionFlags {
                             "Verify members with these authorities, not with those of the system."),
                     Flag.text("cert", "Certificate to present to members."),
                     Flag.text("key", "Private key of --cert."),
-                    new Flag(
+                    Flag.onByDefault(
                             "insecure-transport",
-                            ' ',
-                            Flag.Kind.BOOL,
-                            "true",
                             "Connect without TLS if an endpoint has no scheme."),
                     Flag.bool(
                             "insecure-skip-tls-verify",
@@ -60,11 +57,8 @@ public final class ConnectionFlags {
                             Flag.text("discovery-srv", "Domain whose SRV records name the members.")
                                     .or('d'),
                             Flag.text("discovery-srv-name", "Service name in these records."),
-                            new Flag(
+                            Flag.onByDefault(
                                     "insecure-discovery",
-                                    ' ',
-                                    Flag.Kind.BOOL,
-                                    "true",
                                     "Also use records of members without TLS.")));
 
     private ConnectionFlags() {}

@@ -20,8 +20,6 @@ record MemberPages(TlsOptions tls, int timeoutMillis) {
     private static final String ONLY_GRPC =
             "it serves only gRPC here, and HTTP at its --listen-client-http-urls";
 
-
-
     /**
      * Reads a page. If the member serves HTTP at another address, it says so.
      *

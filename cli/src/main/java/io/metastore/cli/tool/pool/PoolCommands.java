@@ -50,15 +50,18 @@ public final class PoolCommands {
     private PoolCommands() {}
 
     public static Command command() {
-Command haproxy = Command.of(
+        return Command.group(
+                        "pool",
+                        "Leads the host names of tenants to the clusters of a pool.",
+                        Command.of(
                                         "haproxy",
                                         "<pool file>",
                                         "Prints a configuration for HAProxy.",
                                         PoolCommands::haproxy)
                                 .explained(
                                         "It also creates the map of host names, if that is missing. Repeat it, and reload HAProxy, when members or clusters change.")
-                                .examples("pool haproxy pool.yaml > haproxy.cfg");
-Command sync = Command.of(
+                                .examples("pool haproxy pool.yaml > haproxy.cfg"),
+                        Command.of(
                                         "sync",
                                         "<pool file>",
                                         "Makes each host name lead to the cluster that has its tenant.",
@@ -67,12 +70,7 @@ Command sync = Command.of(
                                         "The commands for tenants do that themselves. Use it for a new HAProxy, or after a change without --pool.")
                                 .with(Addresses.COMMAND)
                                 .with(ConnectionFlags.OF_TOOLS)
-                                .examples("pool sync pool.yaml");
-        return Command.group(
-                        "pool",
-                        "Leads the host names of tenants to the clusters of a pool.",
-                        haproxy,
-                        sync)
+                                .examples("pool sync pool.yaml"))
                 .explained(
                         "A pool is several clusters that share the tenants. See metastore tenant add --pool, and metastore tenant move.");
     }
