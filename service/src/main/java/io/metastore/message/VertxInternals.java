@@ -6,6 +6,7 @@ import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.impl.HttpServerRequestInternal;
 import io.vertx.core.http.impl.HttpServerRequestWrapper;
 import io.vertx.core.impl.ContextInternal;
@@ -22,6 +23,15 @@ public final class VertxInternals {
 
     public static Channel channel(HttpServerRequest request) {
         return transport(request).channel();
+    }
+
+    /** Breaks off a request: its stream with HTTP/2, otherwise the whole connection. */
+    public static void cutOff(HttpServerRequest request) {
+        if (request.version() == HttpVersion.HTTP_2) {
+            request.response().reset();
+        } else {
+            request.connection().close();
+        }
     }
 
     /** Where Vert.x's own handler stands in the pipeline. */

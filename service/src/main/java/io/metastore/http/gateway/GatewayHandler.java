@@ -6,13 +6,13 @@ import io.grpc.Status;
 import io.metastore.connection.ClientPipeline;
 import io.metastore.message.Drain;
 import io.metastore.message.MessageWork;
+import io.metastore.message.VertxInternals;
 import io.metastore.node.kv.MessageMemory.Reservation;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.RoutingContext;
 import java.net.InetSocketAddress;
@@ -100,7 +100,8 @@ public final class GatewayHandler implements Handler<RoutingContext> {
                 piece -> {
                     input.piece(piece);
                     if (input.discardedTooMuch()) {
-                        cutOff(request);
+                        // The client continues to send after its request was rejected.
+                        VertxInternals.cutOff(request);
                     } else if (call.isBehind()) {
                         request.pause();
                     }
@@ -142,15 +143,6 @@ public final class GatewayHandler implements Handler<RoutingContext> {
     private static void refuse(HttpServerRequest request, Status status) {
         request.resume();
         UnaryOutput.refuse(request.response(), status);
-    }
-
-    /** Disconnects a client that continues to send after its request was rejected. */
-    private static void cutOff(HttpServerRequest request) {
-        if (request.version() == HttpVersion.HTTP_2) {
-            request.response().reset();
-        } else {
-            request.connection().close();
-        }
     }
 
     /** The same with the methods of another tenant. */

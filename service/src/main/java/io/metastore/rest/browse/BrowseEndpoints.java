@@ -18,6 +18,7 @@ import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.BytesFormat;
 import io.metastore.rest.json.EntryJson;
+import io.metastore.rest.json.JsonContent;
 import io.metastore.rest.list.Position;
 import io.metastore.rest.problem.ProblemCode;
 import java.util.List;
@@ -64,15 +65,14 @@ public final class BrowseEndpoints {
                 OK,
                 history.revision(),
                 ChangeJson.size(history.changes()),
-                json -> {
-                    json.writeStartObject();
-                    new ChangeJson(entries).changes(json, history.changes());
-                    json.writeNumberField("compactRevision", history.compactRevision());
-                    if (history.next() != 0) {
-                        json.writeNumberField("before", history.next());
-                    }
-                    json.writeEndObject();
-                },
+                JsonContent.object(
+                        json -> {
+                            new ChangeJson(entries).changes(json, history.changes());
+                            json.writeNumberField("compactRevision", history.compactRevision());
+                            if (history.next() != 0) {
+                                json.writeNumberField("before", history.next());
+                            }
+                        }),
                 Map.of());
     }
 
@@ -100,17 +100,16 @@ public final class BrowseEndpoints {
                 OK,
                 changes.revision(),
                 ChangeJson.size(changes.changes()),
-                json -> {
-                    json.writeStartObject();
-                    new ChangeJson(entries).changes(json, changes.changes());
-                    if (changes.restricted()) {
-                        json.writeBooleanField("restricted", true);
-                    }
-                    if (changes.next() != 0) {
-                        json.writeNumberField("from", changes.next());
-                    }
-                    json.writeEndObject();
-                },
+                JsonContent.object(
+                        json -> {
+                            new ChangeJson(entries).changes(json, changes.changes());
+                            if (changes.restricted()) {
+                                json.writeBooleanField("restricted", true);
+                            }
+                            if (changes.next() != 0) {
+                                json.writeNumberField("from", changes.next());
+                            }
+                        }),
                 Map.of());
     }
 
@@ -154,39 +153,41 @@ public final class BrowseEndpoints {
     private static Reply found(Found found, Query query) {
         // A search for a text alone goes on in the current state, so no compaction can end it.
         long revision = query.isEmpty() ? 0 : found.revision();
-        return new JsonReply(
-                OK,
-                found.revision(),
+        long sizeBytes =
                 found.hits().stream()
                         .map(Found.Hit::fields)
                         .filter(Objects::nonNull)
                         .mapToLong(String::length)
-                        .sum(),
-                json -> {
-                    json.writeStartObject();
-                    new ChangeJson(EntryJson.METADATA).hits(json, found.hits());
-                    json.writeNumberField("scanned", found.scanned());
-                    if (!query.isEmpty()) {
-                        json.writeNumberField("encrypted", found.omissions().encrypted());
-                        json.writeNumberField("unreadable", found.omissions().unreadable());
-                        json.writeNumberField("tooLarge", found.omissions().tooLarge());
-                        json.writeNumberField("unknownFields", found.omissions().unknownFields());
-                    }
-                    if (!found.index().isEmpty()) {
-                        json.writeStringField("index", found.index());
-                    }
-                    if (!found.scanReason().isEmpty()) {
-                        json.writeStringField("scanReason", found.scanReason());
-                    }
-                    if (found.restricted()) {
-                        json.writeBooleanField("restricted", true);
-                    }
-                    if (found.next() != null) {
-                        json.writeStringField(
-                                "continue", new Position(revision, found.next()).token());
-                    }
-                    json.writeEndObject();
-                },
+                        .sum();
+        return new JsonReply(
+                OK,
+                found.revision(),
+                sizeBytes,
+                JsonContent.object(
+                        json -> {
+                            new ChangeJson(EntryJson.METADATA).hits(json, found.hits());
+                            json.writeNumberField("scanned", found.scanned());
+                            if (!query.isEmpty()) {
+                                json.writeNumberField("encrypted", found.omissions().encrypted());
+                                json.writeNumberField("unreadable", found.omissions().unreadable());
+                                json.writeNumberField("tooLarge", found.omissions().tooLarge());
+                                json.writeNumberField(
+                                        "unknownFields", found.omissions().unknownFields());
+                            }
+                            if (!found.index().isEmpty()) {
+                                json.writeStringField("index", found.index());
+                            }
+                            if (!found.scanReason().isEmpty()) {
+                                json.writeStringField("scanReason", found.scanReason());
+                            }
+                            if (found.restricted()) {
+                                json.writeBooleanField("restricted", true);
+                            }
+                            if (found.next() != null) {
+                                json.writeStringField(
+                                        "continue", new Position(revision, found.next()).token());
+                            }
+                        }),
                 Map.of());
     }
 

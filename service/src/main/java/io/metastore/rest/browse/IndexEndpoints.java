@@ -41,26 +41,21 @@ public final class IndexEndpoints {
 
     private CompletionStage<Reply> list(Call call) {
         return indexes.list(ListIndexesRequest.getDefaultInstance(), call.caller())
-                .thenApply(
-                        listed ->
-                                reply(
-                                        OK,
-                                        json -> {
-                                            json.writeArrayFieldStart("items");
-                                            for (IndexStatus status : listed.getIndexesList()) {
-                                                json.writeStartObject();
-                                                fields(json, status.getIndex());
-                                                json.writeStringField(
-                                                        "state", status.getState().name());
-                                                json.writeNumberField("keys", status.getKeys());
-                                                json.writeNumberField(
-                                                        "memoryBytes", status.getMemoryBytes());
-                                                json.writeNumberField(
-                                                        "revision", status.getRevision());
-                                                json.writeEndObject();
-                                            }
-                                            json.writeEndArray();
-                                        }));
+                .thenApply(listed -> reply(OK, json -> items(json, listed.getIndexesList())));
+    }
+
+    private static void items(JsonGenerator json, List<IndexStatus> statuses) throws IOException {
+        json.writeArrayFieldStart("items");
+        for (IndexStatus status : statuses) {
+            json.writeStartObject();
+            fields(json, status.getIndex());
+            json.writeStringField("state", status.getState().name());
+            json.writeNumberField("keys", status.getKeys());
+            json.writeNumberField("memoryBytes", status.getMemoryBytes());
+            json.writeNumberField("revision", status.getRevision());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
     }
 
     private CompletionStage<Reply> add(Call call) {
@@ -95,14 +90,7 @@ public final class IndexEndpoints {
 
     private static Reply reply(int status, JsonContent fields) {
         return exchange ->
-                JsonReply.of(
-                                status,
-                                exchange.revision(),
-                                json -> {
-                                    json.writeStartObject();
-                                    fields.write(json);
-                                    json.writeEndObject();
-                                })
+                JsonReply.of(status, exchange.revision(), JsonContent.object(fields))
                         .send(exchange);
     }
 }

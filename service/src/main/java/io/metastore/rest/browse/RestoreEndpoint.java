@@ -10,6 +10,7 @@ import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.BytesFormat;
+import io.metastore.rest.json.JsonContent;
 import io.metastore.rest.problem.ProblemCode;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -69,31 +70,30 @@ public final class RestoreEndpoint {
     }
 
     private static Reply reply(Call call, Restored restored) {
-        return JsonReply.of(
-                OK,
-                call.exchange().revision(),
-                json -> {
-                    json.writeStartObject();
-                    json.writeNumberField("seen", restored.seen());
-                    json.writeArrayFieldStart("items");
-                    for (Restored.Key key : restored.keys()) {
-                        json.writeStartObject();
-                        json.writeStringField("type", key.deleted() ? "delete" : "put");
-                        BytesFormat.TEXT.write(json, "key", key.key());
-                        json.writeNumberField("valueBytes", key.valueBytes());
-                        if (key.leaseEnded()) {
-                            json.writeBooleanField("leaseEnded", true);
-                        }
-                        json.writeEndObject();
-                    }
-                    json.writeEndArray();
-                    if (restored.conflict() != null) {
-                        BytesFormat.TEXT.write(json, "conflict", restored.conflict());
-                    }
-                    if (restored.next() != null) {
-                        json.writeStringField("continue", ContinueToken.text(restored.next()));
-                    }
-                    json.writeEndObject();
-                });
+        JsonContent content =
+                JsonContent.object(
+                        json -> {
+                            json.writeNumberField("seen", restored.seen());
+                            json.writeArrayFieldStart("items");
+                            for (Restored.Key key : restored.keys()) {
+                                json.writeStartObject();
+                                json.writeStringField("type", key.deleted() ? "delete" : "put");
+                                BytesFormat.TEXT.write(json, "key", key.key());
+                                json.writeNumberField("valueBytes", key.valueBytes());
+                                if (key.leaseEnded()) {
+                                    json.writeBooleanField("leaseEnded", true);
+                                }
+                                json.writeEndObject();
+                            }
+                            json.writeEndArray();
+                            if (restored.conflict() != null) {
+                                BytesFormat.TEXT.write(json, "conflict", restored.conflict());
+                            }
+                            if (restored.next() != null) {
+                                json.writeStringField(
+                                        "continue", ContinueToken.text(restored.next()));
+                            }
+                        });
+        return JsonReply.of(OK, call.exchange().revision(), content);
     }
 }

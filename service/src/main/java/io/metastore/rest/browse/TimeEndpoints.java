@@ -7,6 +7,7 @@ import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.exchange.Reply;
+import io.metastore.rest.json.JsonContent;
 import io.metastore.rest.routing.Endpoint;
 import io.metastore.rest.routing.Route;
 import io.metastore.text.Times;
@@ -54,17 +55,18 @@ public final class TimeEndpoints {
                         .addRevisions(revision)
                         .setSerializable(call.parameters().flag("serializable"));
         return times.timesOf(request.build(), call.caller())
-                .thenApply(
-                        found ->
-                                JsonReply.of(
-                                        OK,
-                                        call.exchange().revision(),
-                                        json -> {
-                                            json.writeStartObject();
-                                            json.writeNumberField("revision", revision);
-                                            ChangeJson.time(json, found.getUnixSeconds(0));
-                                            json.writeEndObject();
-                                        }));
+                .thenApply(found -> reply(call, revision, found.getUnixSeconds(0)));
+    }
+
+    private static Reply reply(Call call, long revision, long unixSeconds) {
+        return JsonReply.of(
+                OK,
+                call.exchange().revision(),
+                JsonContent.object(
+                        json -> {
+                            json.writeNumberField("revision", revision);
+                            ChangeJson.time(json, unixSeconds);
+                        }));
     }
 
     private Route offer(Route route, String time, String revision) {
@@ -103,13 +105,12 @@ public final class TimeEndpoints {
                                         time, "has no revision: " + found.getObstacle());
                             }
                             long chosen = found.getRevision() + shift;
+                            String header = "%s; %s=%d".formatted(asked, revision, chosen);
                             call.exchange()
                                     .request()
                                     .response()
                                     .headers()
-                                    .add(
-                                            "Metastore-Time",
-                                            "%s; %s=%d".formatted(asked, revision, chosen));
+                                    .add("Metastore-Time", header);
                             return new Call(
                                     call.exchange(),
                                     call.variable(),

@@ -47,16 +47,15 @@ final class EventMessage {
                 complete ? revision : 0,
                 "change",
                 bytes,
-                json -> {
-                    json.writeStartObject();
-                    json.writeNumberField("revision", revision);
-                    json.writeArrayFieldStart("events");
-                    for (Event event : events) {
-                        write(json, event, entries);
-                    }
-                    json.writeEndArray();
-                    json.writeEndObject();
-                });
+                JsonContent.object(
+                        json -> {
+                            json.writeNumberField("revision", revision);
+                            json.writeArrayFieldStart("events");
+                            for (Event event : events) {
+                                write(json, event, entries);
+                            }
+                            json.writeEndArray();
+                        }));
     }
 
     private static void write(JsonGenerator json, Event event, EntryJson entries)
@@ -88,27 +87,13 @@ final class EventMessage {
 
     private static EventMessage of(long id, String name, String field, long number) {
         return new EventMessage(
-                id,
-                name,
-                0,
-                json -> {
-                    json.writeStartObject();
-                    json.writeNumberField(field, number);
-                    json.writeEndObject();
-                });
+                id, name, 0, JsonContent.object(json -> json.writeNumberField(field, number)));
     }
 
     /** The stream ends for a reason that concerns this client. */
     static EventMessage ended(String name, String reason) {
         return new EventMessage(
-                0,
-                name,
-                0,
-                json -> {
-                    json.writeStartObject();
-                    json.writeStringField("reason", reason);
-                    json.writeEndObject();
-                });
+                0, name, 0, JsonContent.object(json -> json.writeStringField("reason", reason)));
     }
 
     long sizeBytes() {

@@ -2,10 +2,10 @@ package io.metastore.rest.exchange;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.metastore.message.VertxInternals;
 import io.metastore.rest.problem.ProblemCode;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpVersion;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -55,17 +55,9 @@ final class Body {
                 piece -> {
                     bytes[0] += piece.length();
                     if (bytes[0] > DISCARDED_BYTES_MAX) {
-                        cutOff(request);
+                        VertxInternals.cutOff(request);
                     }
                 });
         request.resume();
-    }
-
-    private static void cutOff(HttpServerRequest request) {
-        if (request.version() == HttpVersion.HTTP_2) {
-            request.response().reset();
-        } else {
-            request.connection().close();
-        }
     }
 }

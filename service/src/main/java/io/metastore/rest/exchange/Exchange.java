@@ -141,11 +141,7 @@ public final class Exchange {
 
     /** Breaks off an answer that has begun: half of it must not look like the whole. */
     public void abort() {
-        if (request.version() == HttpVersion.HTTP_2) {
-            request.response().reset();
-        } else {
-            request.connection().close();
-        }
+        VertxInternals.cutOff(request);
     }
 
     /**

@@ -10,4 +10,13 @@ public interface JsonContent {
     JsonContent NOTHING = json -> {};
 
     void write(JsonGenerator json) throws IOException;
+
+    /** An object with the fields that the argument writes. */
+    static JsonContent object(JsonContent fields) {
+        return json -> {
+            json.writeStartObject();
+            fields.write(json);
+            json.writeEndObject();
+        };
+    }
 }

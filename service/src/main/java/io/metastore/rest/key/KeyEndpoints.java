@@ -62,15 +62,11 @@ public final class KeyEndpoints {
         }
         // Read before the body, which may be long.
         PutKey put = KeyCalls.put(call);
-        return call.body()
-                .thenApply(
-                        value ->
-                                new PutKey(
-                                        put.key(),
-                                        value,
-                                        put.lease(),
-                                        put.conditions(),
-                                        put.prevKv()));
+        return call.body().thenApply(value -> withValue(put, value));
+    }
+
+    private static PutKey withValue(PutKey put, ByteString value) {
+        return new PutKey(put.key(), value, put.lease(), put.conditions(), put.prevKv());
     }
 
     /** The path exists, so a missing lease is not a 404. */

@@ -101,12 +101,11 @@ final class KeyReplies {
                 ? document(
                         status,
                         answer,
-                        json -> {
-                            json.writeStartObject();
-                            new EntryJson(entries.format(), false).fields(json, entry);
-                            previous(answer).write(json);
-                            json.writeEndObject();
-                        })
+                        JsonContent.object(
+                                json -> {
+                                    new EntryJson(entries.format(), false).fields(json, entry);
+                                    previous(answer).write(json);
+                                }))
                 : exchange -> {
                     head(exchange, status, answer.revision(), entry);
                     exchange.end(Buffer.buffer());
@@ -119,13 +118,12 @@ final class KeyReplies {
                 : document(
                         OK,
                         answer,
-                        json -> {
-                            json.writeStartObject();
-                            json.writeNumberField(
-                                    "deleted", answer.outcome() == Outcome.DELETED ? 1 : 0);
-                            previous(answer).write(json);
-                            json.writeEndObject();
-                        });
+                        JsonContent.object(
+                                json -> {
+                                    json.writeNumberField(
+                                            "deleted", answer.outcome() == Outcome.DELETED ? 1 : 0);
+                                    previous(answer).write(json);
+                                }));
     }
 
     private JsonContent previous(KeyAnswer answer) {

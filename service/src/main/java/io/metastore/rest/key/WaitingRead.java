@@ -16,8 +16,6 @@ import java.util.concurrent.CompletionStage;
 record WaitingRead(KeyOperations keys, WatchHub hub) {
     private static final long WAIT_SECONDS_MAX = 600;
 
-
-
     /** The answer is UNCHANGED if the time is over. */
     CompletionStage<KeyAnswer> get(Call call, ByteString key) {
         long after = call.parameters().number("after", 0);

@@ -8,6 +8,7 @@ import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveResponse;
 import io.metastore.input.Ids;
 import io.metastore.input.JsonInput;
+import io.metastore.node.access.Caller;
 import io.metastore.node.lease.LeasePageRequest;
 import io.metastore.node.lease.LeasePages;
 import io.metastore.node.lease.LeaseService;
@@ -18,6 +19,7 @@ import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.JsonContent;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The paths below {@code /api/v1/leases}. Event loop. */
 public final class LeaseEndpoints {
@@ -50,17 +52,16 @@ public final class LeaseEndpoints {
         String name = call.idempotencyKey();
         return call.json()
                 .thenApply(LeaseEndpoints::grantRequest)
-                .thenCompose(
-                        request ->
-                                name == null || request.getID() != 0
-                                        ? grants.grant(request, call.caller())
-                                        : grants.grantOnce(
-                                                RepeatableGrants.named(
-                                                        name,
-                                                        call.caller().principal().user(),
-                                                        request),
-                                                call.caller()))
+                .thenCompose(request -> grant(request, name, call.caller()))
                 .thenApply(LeaseEndpoints::granted);
+    }
+
+    private CompletionStage<RepeatableGrants.Grant> grant(
+            LeaseGrantRequest request, @Nullable String name, Caller caller) {
+        return name == null || request.getID() != 0
+                ? grants.grant(request, caller)
+                : grants.grantOnce(
+                        RepeatableGrants.named(name, caller.principal().user(), request), caller);
     }
 
     private static Reply granted(RepeatableGrants.Grant lease) {
@@ -86,12 +87,11 @@ public final class LeaseEndpoints {
     }
 
     private static JsonContent times(long id, long ttlSeconds) {
-        return json -> {
-            json.writeStartObject();
-            json.writeStringField("id", Ids.text(id));
-            json.writeNumberField("ttl", ttlSeconds);
-            json.writeEndObject();
-        };
+        return JsonContent.object(
+                json -> {
+                    json.writeStringField("id", Ids.text(id));
+                    json.writeNumberField("ttl", ttlSeconds);
+                });
     }
 
     public CompletionStage<Reply> get(Call call) {
@@ -112,8 +112,8 @@ public final class LeaseEndpoints {
     }
 
     public CompletionStage<Reply> keepAlive(Call call) {
-        return leases.keepAlive(
-                        LeaseKeepAliveRequest.newBuilder().setID(id(call)).build(), call.caller())
+        var request = LeaseKeepAliveRequest.newBuilder().setID(id(call)).build();
+        return leases.keepAlive(request, call.caller())
                 .thenApply(
                         lease -> {
                             if (lease.getTTL() <= 0) {
@@ -129,17 +129,10 @@ public final class LeaseEndpoints {
     /** Deletes the keys of the lease, too. */
     public CompletionStage<Reply> revoke(Call call) {
         long id = id(call);
+        JsonContent body =
+                JsonContent.object(json -> json.writeStringField("revoked", Ids.text(id)));
         return leases.revoke(LeaseRevokeRequest.newBuilder().setID(id).build(), call.caller())
-                .thenApply(
-                        revoked ->
-                                JsonReply.of(
-                                        OK,
-                                        revoked.getHeader().getRevision(),
-                                        json -> {
-                                            json.writeStartObject();
-                                            json.writeStringField("revoked", Ids.text(id));
-                                            json.writeEndObject();
-                                        }));
+                .thenApply(revoked -> JsonReply.of(OK, revoked.getHeader().getRevision(), body));
     }
 
     private static long id(Call call) {

@@ -9,6 +9,7 @@ import io.metastore.node.lease.ListedLease;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.BytesFormat;
+import io.metastore.rest.json.JsonContent;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -64,14 +65,13 @@ final class LeaseJson {
                 OK,
                 lease.getHeader().getRevision(),
                 lease.getSerializedSize(),
-                json -> {
-                    json.writeStartObject();
-                    times(json, lease.getID(), lease.getTTL(), lease.getGrantedTTL());
-                    if (keys) {
-                        keys(json, lease.getKeysList());
-                    }
-                    json.writeEndObject();
-                },
+                JsonContent.object(
+                        json -> {
+                            times(json, lease.getID(), lease.getTTL(), lease.getGrantedTTL());
+                            if (keys) {
+                                keys(json, lease.getKeysList());
+                            }
+                        }),
                 Map.of());
     }
 

@@ -65,7 +65,8 @@ record RepeatableGrants(LeaseService leases) {
 
     private CompletionStage<Grant> find(LeaseGrantRequest request, Caller caller) {
         long id = request.getID();
-        return leases.timeToLive(LeaseTimeToLiveRequest.newBuilder().setID(id).build(), caller)
+        var asked = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
+        return leases.timeToLive(asked, caller)
                 .thenApply(
                         lease -> {
                             if (lease.getTTL() < 0) {

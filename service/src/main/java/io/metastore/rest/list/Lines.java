@@ -7,6 +7,7 @@ import io.metastore.node.browse.LevelEntry;
 import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.exchange.Failed;
 import io.metastore.rest.exchange.Reply;
+import io.metastore.rest.json.JsonContent;
 import io.metastore.rest.json.JsonText;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -102,13 +103,12 @@ final class Lines implements Reply {
 
     private Buffer end(Level page) {
         return JsonText.of(
-                        json -> {
-                            json.writeStartObject();
-                            json.writeBooleanField("end", true);
-                            json.writeNumberField("count", count);
-                            json.writeNumberField("revision", page.revision());
-                            json.writeEndObject();
-                        })
+                        JsonContent.object(
+                                json -> {
+                                    json.writeBooleanField("end", true);
+                                    json.writeNumberField("count", count);
+                                    json.writeNumberField("revision", page.revision());
+                                }))
                 .appendByte((byte) '\n');
     }
 }

@@ -14,6 +14,7 @@ import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.exchange.Reply;
+import io.metastore.rest.json.JsonContent;
 import io.metastore.rest.problem.EtcdProblems;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -107,15 +108,13 @@ public final class ListEndpoints {
             throw Parameters.invalid("expected", "must be the number of keys that you have seen");
         }
         return deletion.delete(range == null ? Range.ALL : range, expected, call.caller())
-                .thenApply(
-                        deleted ->
-                                JsonReply.of(
-                                        OK,
-                                        deleted.revision(),
-                                        json -> {
-                                            json.writeStartObject();
-                                            json.writeNumberField("deleted", deleted.keys());
-                                            json.writeEndObject();
-                                        }));
+                .thenApply(ListEndpoints::deleted);
+    }
+
+    private static Reply deleted(RangeDeletion.Deleted deleted) {
+        return JsonReply.of(
+                OK,
+                deleted.revision(),
+                JsonContent.object(json -> json.writeNumberField("deleted", deleted.keys())));
     }
 }

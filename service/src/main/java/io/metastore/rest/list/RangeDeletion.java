@@ -4,6 +4,7 @@ import io.metastore.api.etcdserverpb.Compare.CompareResult;
 import io.metastore.api.etcdserverpb.Compare.CompareTarget;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.input.Range;
 import io.metastore.node.access.Caller;
 import io.metastore.node.kv.KvService;
@@ -19,8 +20,6 @@ import java.util.concurrent.CompletionStage;
 record RangeDeletion(KvService kv) {
     /** How often it counts again because keys are being written. */
     private static final int ATTEMPTS_MAX = 5;
-
-
 
     /**
      * The result of a deletion.
@@ -56,13 +55,14 @@ record RangeDeletion(KvService kv) {
                 .thenCompose(
                         response ->
                                 response.getSucceeded()
-                                        ? CompletableFuture.completedFuture(
-                                                new Deleted(
-                                                        response.getHeader().getRevision(),
-                                                        response.getResponses(0)
-                                                                .getResponseDeleteRange()
-                                                                .getDeleted()))
+                                        ? CompletableFuture.completedFuture(deleted(response))
                                         : attempt(range, expected, caller, attempts - 1));
+    }
+
+    private static Deleted deleted(TxnResponse response) {
+        return new Deleted(
+                response.getHeader().getRevision(),
+                response.getResponses(0).getResponseDeleteRange().getDeleted());
     }
 
     private static Problem tooMany(long count, long expected) {

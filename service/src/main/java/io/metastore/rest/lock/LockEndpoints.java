@@ -15,6 +15,7 @@ import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.BytesFormat;
+import io.metastore.rest.json.JsonContent;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -55,16 +56,14 @@ public final class LockEndpoints {
                                     .closeHandler(closed -> owned.cancel(false));
                             return owned;
                         })
-                .thenApply(
-                        owned ->
-                                JsonReply.of(
-                                        OK,
-                                        owned.getHeader().getRevision(),
-                                        json -> {
-                                            json.writeStartObject();
-                                            BytesFormat.TEXT.write(json, "key", owned.getKey());
-                                            json.writeEndObject();
-                                        }));
+                .thenApply(LockEndpoints::locked);
+    }
+
+    private static Reply locked(LockResponse owned) {
+        return JsonReply.of(
+                OK,
+                owned.getHeader().getRevision(),
+                JsonContent.object(json -> BytesFormat.TEXT.write(json, "key", owned.getKey())));
     }
 
     private static LockRequest request(JsonInput input) {
@@ -80,17 +79,13 @@ public final class LockEndpoints {
 
     /** Gives a lock back. Its key is part of the answer to the request that took it. */
     public CompletionStage<Reply> unlock(Call call) {
-        return locks.unlock(
-                        UnlockRequest.newBuilder().setKey(call.variableBytes()).build(),
-                        call.caller())
+        var request = UnlockRequest.newBuilder().setKey(call.variableBytes()).build();
+        return locks.unlock(request, call.caller())
                 .thenApply(
                         unlocked ->
                                 JsonReply.of(
                                         OK,
                                         unlocked.getHeader().getRevision(),
-                                        json -> {
-                                            json.writeStartObject();
-                                            json.writeEndObject();
-                                        }));
+                                        JsonContent.object(JsonContent.NOTHING)));
     }
 }

@@ -3,6 +3,7 @@ package io.metastore.rest.reference;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Reply;
+import io.metastore.rest.json.JsonContent;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -16,12 +17,9 @@ public final class RootDocument {
     private RootDocument() {}
 
     public static CompletionStage<Reply> get(Call call) {
-        return CompletableFuture.completedFuture(
-                JsonReply.of(
-                        OK,
-                        call.exchange().revision(),
+        JsonContent document =
+                JsonContent.object(
                         json -> {
-                            json.writeStartObject();
                             json.writeStringField(
                                     "about",
                                     "MetaStore: clients of etcd v3 use this address as it is, and"
@@ -30,7 +28,8 @@ public final class RootDocument {
                             json.writeStringField("status", "status");
                             json.writeStringField("openapi", "q/openapi");
                             json.writeStringField("problems", "problems");
-                            json.writeEndObject();
-                        }));
+                        });
+        return CompletableFuture.completedFuture(
+                JsonReply.of(OK, call.exchange().revision(), document));
     }
 }

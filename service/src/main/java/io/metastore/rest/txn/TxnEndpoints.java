@@ -47,11 +47,10 @@ public final class TxnEndpoints {
         }
         return document(
                 answer,
-                json -> {
-                    json.writeStartObject();
-                    new TxnJson(entries).responses(json, "results", response.getResponsesList());
-                    json.writeEndObject();
-                });
+                JsonContent.object(
+                        json ->
+                                new TxnJson(entries)
+                                        .responses(json, "results", response.getResponsesList())));
     }
 
     public CompletionStage<Reply> txn(Call call) {

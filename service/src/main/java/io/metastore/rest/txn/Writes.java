@@ -17,8 +17,6 @@ record Writes(KvService kv, RepeatableWrites repeatable) {
     /** Keys of this interface never meet the request ids of others. */
     private static final String CLIENT = "http";
 
-
-
     CompletionStage<Answer> txn(TxnRequest txn, Call call) {
         String key = call.idempotencyKey();
         if (key == null) {
