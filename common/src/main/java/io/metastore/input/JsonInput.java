@@ -32,14 +32,14 @@ public final class JsonInput {
     /** Enough for the deepest txn that members accept. */
     private static final int DEPTH_MAX = 100;
 
-    private static final JsonFactory FACTORY =
-            JsonFactory.builder()
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder()
-                                    .maxTokenCount(TOKENS_MAX)
-                                    .maxNestingDepth(DEPTH_MAX)
-                                    .build())
+    private static final StreamReadConstraints CONSTRAINTS =
+            StreamReadConstraints.builder()
+                    .maxTokenCount(TOKENS_MAX)
+                    .maxNestingDepth(DEPTH_MAX)
                     .build();
+
+    private static final JsonFactory FACTORY =
+            JsonFactory.builder().streamReadConstraints(CONSTRAINTS).build();
 
     private static final ObjectMapper MAPPER =
             JsonMapper.builder(FACTORY)
@@ -72,17 +72,10 @@ public final class JsonInput {
             return new JsonInput("", MAPPER.readTree(text.newInput()));
         } catch (JsonProcessingException e) {
             var at = e.getLocation();
+            String place =
+                    at == null ? "" : " (line " + at.getLineNr() + ":" + at.getColumnNr() + ")";
             throw new InvalidInputException(
-                    "the body is not valid JSON%s: %s"
-                            .formatted(
-                                    at == null
-                                            ? ""
-                                            : " (line "
-                                                    + at.getLineNr()
-                                                    + ":"
-                                                    + at.getColumnNr()
-                                                    + ")",
-                                    reason(e)));
+                    "the body is not valid JSON%s: %s".formatted(place, reason(e)));
         } catch (IOException e) {
             throw new IllegalStateException("memory cannot fail to be read", e);
         }

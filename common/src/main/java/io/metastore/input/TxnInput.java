@@ -45,17 +45,15 @@ public final class TxnInput {
 
     private static Compare compare(JsonInput input) {
         Range range = OperationInput.range(input);
+        CompareResult result =
+                switch (input.choice("result", RESULTS)) {
+                    case "notEqual" -> CompareResult.NOT_EQUAL;
+                    case "greater" -> CompareResult.GREATER;
+                    case "less" -> CompareResult.LESS;
+                    default -> CompareResult.EQUAL;
+                };
         Compare.Builder compare =
-                Compare.newBuilder()
-                        .setKey(range.key())
-                        .setRangeEnd(range.end())
-                        .setResult(
-                                switch (input.choice("result", RESULTS)) {
-                                    case "notEqual" -> CompareResult.NOT_EQUAL;
-                                    case "greater" -> CompareResult.GREATER;
-                                    case "less" -> CompareResult.LESS;
-                                    default -> CompareResult.EQUAL;
-                                });
+                Compare.newBuilder().setKey(range.key()).setRangeEnd(range.end()).setResult(result);
         target(input, compare);
         return compare.build();
     }

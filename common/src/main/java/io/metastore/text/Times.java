@@ -68,14 +68,13 @@ public final class Times {
         Instant time = local.toInstant(onlyOffset(text, local, zone));
         if (time.isAfter(now.plus(SKEW))) {
             String yesterday = ". For yesterday, write '" + SHOWN.format(local.minusDays(1));
+            String hint =
+                    parts.group("date") == null && parts.group("zone") == null
+                            ? yesterday + "'"
+                            : "";
             throw new IllegalArgumentException(
                     "\"%s\" is in the future: it is %s%s"
-                            .formatted(
-                                    text,
-                                    withZone(now, zone),
-                                    parts.group("date") == null && parts.group("zone") == null
-                                            ? yesterday + "'"
-                                            : ""));
+                            .formatted(text, withZone(now, zone), hint));
         }
         return time;
     }

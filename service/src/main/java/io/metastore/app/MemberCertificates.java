@@ -41,25 +41,22 @@ record MemberCertificates(Optional<Certificates> clients, Optional<Certificates>
     }
 
     void measure(Meters meters, Clock clock) {
-        byUse().forEach(
-                        (use, current) -> {
-                            meters.gauge(
-                                    "metastore_certificate_days_left",
-                                    "Days until the certificate in use expires; negative if it has.",
-                                    () ->
-                                            Duration.between(
-                                                            clock.instant(),
-                                                            current.state().expiry())
-                                                    .toDays(),
-                                    "use",
-                                    use);
-                            meters.flag(
-                                    "metastore_certificate_problem",
-                                    "Whether the certificate in use has expired, or a new one is unusable.",
-                                    () -> !current.state().problem().isEmpty(),
-                                    "use",
-                                    use);
-                        });
+        for (var entry : byUse().entrySet()) {
+            String use = entry.getKey();
+            var current = entry.getValue();
+            meters.gauge(
+                    "metastore_certificate_days_left",
+                    "Days until the certificate in use expires; negative if it has.",
+                    () -> Duration.between(clock.instant(), current.state().expiry()).toDays(),
+                    "use",
+                    use);
+            meters.flag(
+                    "metastore_certificate_problem",
+                    "Whether the certificate in use has expired, or a new one is unusable.",
+                    () -> !current.state().problem().isEmpty(),
+                    "use",
+                    use);
+        }
     }
 
     /** All certificates in use, by {@code clients} and {@code peers}. */

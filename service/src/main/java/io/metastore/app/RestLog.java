@@ -13,8 +13,6 @@ import org.jboss.logging.Logger;
 record RestLog(SlowWork slow) implements RequestObserver {
     private static final Logger LOG = Logger.getLogger(RestLog.class);
 
-
-
     @Override
     public void answered(Exchange exchange, Route route, long tookNanos) {
         if (!waits(exchange, route)) {

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 /**
  * Gives back the memory that only the start has needed. Without this, a member that nobody uses
  * keeps all of it for a minute and a part of it for ever.
- * 
+ *
  * @param heapBytes the heap that is in use
  * @param collection a complete garbage collection, during which all threads wait
  */
@@ -15,8 +15,6 @@ record StartMemory(LongSupplier heapBytes, Runnable collection) {
 
     /** Collecting a heap of this size takes less than a tenth of a second. */
     static final long HEAP_BYTES_MAX = 64 << 20;
-
-
 
     /** Does nothing if the member has data or clients by now: they would wait for too long. */
     void release() {

@@ -16,14 +16,11 @@ import java.util.Map;
 
 /**
  * All commands. As in etcd, the server starts if the first argument is a flag.
- * 
+ *
  * @param environment environment variables for the tools' flags
  */
 record CommandTree(
-            Console console,
-            NodeRunner runner,
-            ToolContext tools,
-            Map<String, String> environment) {
+        Console console, NodeRunner runner, ToolContext tools, Map<String, String> environment) {
     /** Runs a command and returns its exit code. */
     int run(List<String> arguments) {
         try {

@@ -25,8 +25,6 @@ record ServerCommand(Console console, NodeRunner runner) {
     private static final Logger LOG = Logger.getLogger(ServerCommand.class);
     private static final Pattern JSON = Pattern.compile("-log-format[= ]json|-logger[= ]zap");
 
-
-
     /**
      * Runs it until it is stopped. The flags follow Go's rules.
      *

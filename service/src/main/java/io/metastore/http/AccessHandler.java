@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 record AccessHandler(HttpAccess access) implements Handler<RoutingContext> {
     private static final int MISDIRECTED_REQUEST = 421;
 
-
-
     @Override
     public void handle(RoutingContext routing) {
         HttpServerRequest request = routing.request();

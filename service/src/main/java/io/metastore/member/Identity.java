@@ -61,14 +61,12 @@ public record Identity(
             Map<String, List<String>> peerUrls,
             String clusterToken) {
         List<Member> members = new ArrayList<>();
-        peerUrls.forEach(
-                (memberName, urls) ->
-                        members.add(
-                                Member.newBuilder()
-                                        .setID(MemberIds.memberId(urls, clusterToken))
-                                        .setName(memberName)
-                                        .addAllPeerURLs(urls.stream().sorted().toList())
-                                        .build()));
+        for (var entry : peerUrls.entrySet()) {
+            List<String> urls = entry.getValue();
+            var member = Member.newBuilder().setID(MemberIds.memberId(urls, clusterToken));
+            member.setName(entry.getKey()).addAllPeerURLs(urls.stream().sorted().toList());
+            members.add(member.build());
+        }
         long clusterId = MemberIds.clusterId(members.stream().map(Member::getID).toList());
         long memberId =
                 members.stream()

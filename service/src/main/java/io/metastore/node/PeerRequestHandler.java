@@ -20,16 +20,17 @@ import java.util.function.Supplier;
 /**
  * Answers everything that other processes send to the peer port, besides Raft itself: entries for
  * the leader's log, and the requests of {@link PeerRequestSender}. Transport threads; never blocks.
- * 
+ *
  * @param progress returns what this member says about itself
  */
 record PeerRequestHandler(
-            Supplier<ProgressResponse> progress,
-            LeaderLog log,
-            MembershipController membership,
-            Node node,
-            RemoteRequests remote,
-            AutoRepair repair) implements PeerHandler {
+        Supplier<ProgressResponse> progress,
+        LeaderLog log,
+        MembershipController membership,
+        Node node,
+        RemoteRequests remote,
+        AutoRepair repair)
+        implements PeerHandler {
     @Override
     public CompletionStage<byte[]> handleAsLeader(byte[] entry) {
         return log.appendForwarded(entry);

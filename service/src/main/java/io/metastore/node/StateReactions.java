@@ -9,12 +9,13 @@ import io.metastore.node.state.Replica;
 
 /** Informs the other parts of a node about changes in the replicated state. */
 record StateReactions(
-            SpaceGuards space,
-            Compaction compaction,
-            MembershipController membership,
-            LeaseExpirer leases,
-            Tenants tenants,
-            NodeEnvironment environment) implements Replica.Listener {
+        SpaceGuards space,
+        Compaction compaction,
+        MembershipController membership,
+        LeaseExpirer leases,
+        Tenants tenants,
+        NodeEnvironment environment)
+        implements Replica.Listener {
     @Override
     public void applied(int entryBytes) {
         space.applied(entryBytes);

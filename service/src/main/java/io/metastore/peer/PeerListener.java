@@ -114,15 +114,14 @@ public final class PeerListener implements AutoCloseable {
                         .map(certificates -> encryption(certificates, channel));
         connections.add(channel);
         strangers.add(channel);
-        SocketSetup.apply(
-                channel,
-                tls,
+        var handshake =
                 new IncomingHandshake(
                         settings,
                         members,
                         handlers,
                         origins,
-                        memberId -> admitted(memberId, channel)));
+                        memberId -> admitted(memberId, channel));
+        SocketSetup.apply(channel, tls, handshake);
     }
 
     private SslHandler encryption(Certificates certificates, Channel channel) {

@@ -9,11 +9,15 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.AbortMultipartUploadRequest;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.CreateMultipartUploadRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.UploadPartRequest;
 
 /**
  * A multipart upload with one part in memory at a time. The object appears, and replaces an
@@ -46,17 +50,16 @@ public final class ObjectUpload implements AutoCloseable {
         this.requests = requests;
         this.location = location;
         this.part = new byte[partBytes(bytesExpected)];
+        Consumer<CreateMultipartUploadRequest.Builder> create =
+                request ->
+                        request.bucket(location.bucket())
+                                .key(location.key())
+                                .metadata(Map.of(MARK, mark));
         this.id =
                 requests.send(
                         location,
                         PERMISSION,
-                        () ->
-                                client.createMultipartUpload(
-                                                request ->
-                                                        request.bucket(location.bucket())
-                                                                .key(location.key())
-                                                                .metadata(Map.of(MARK, mark)))
-                                        .uploadId());
+                        () -> client.createMultipartUpload(create).uploadId());
     }
 
     /** Returns a part size that allows for twice the expected size. Larger if none is expected. */
@@ -132,23 +135,15 @@ public final class ObjectUpload implements AutoCloseable {
                         () -> new ByteArrayInputStream(part, 0, length),
                         length,
                         "application/octet-stream");
+        Consumer<UploadPartRequest.Builder> upload =
+                request ->
+                        request.bucket(location.bucket())
+                                .key(location.key())
+                                .uploadId(id)
+                                .partNumber(number)
+                                .contentMD5(digest(location, part, length));
         String tag =
-                requests.send(
-                        location,
-                        PERMISSION,
-                        () ->
-                                client.uploadPart(
-                                                request ->
-                                                        request.bucket(location.bucket())
-                                                                .key(location.key())
-                                                                .uploadId(id)
-                                                                .partNumber(number)
-                                                                .contentMD5(
-                                                                        digest(
-                                                                                location, part,
-                                                                                length)),
-                                                body)
-                                        .eTag());
+                requests.send(location, PERMISSION, () -> client.uploadPart(upload, body).eTag());
         parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
         partBytes = 0;
     }
@@ -169,14 +164,9 @@ public final class ObjectUpload implements AutoCloseable {
         if (completed) {
             return;
         }
+        Consumer<AbortMultipartUploadRequest.Builder> abort =
+                request -> request.bucket(location.bucket()).key(location.key()).uploadId(id);
         requests.send(
-                location,
-                "s3:AbortMultipartUpload",
-                () ->
-                        client.abortMultipartUpload(
-                                request ->
-                                        request.bucket(location.bucket())
-                                                .key(location.key())
-                                                .uploadId(id)));
+                location, "s3:AbortMultipartUpload", () -> client.abortMultipartUpload(abort));
     }
 }

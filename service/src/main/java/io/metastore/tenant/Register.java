@@ -99,14 +99,12 @@ public final class Register {
         if (tenant != null) {
             tenant.getHostsList().forEach(former::remove);
         }
+        var latest = former.stream().skip(Math.max(0, former.size() - FORMER_HOSTS_MAX)).toList();
         return new Register(
                 next,
                 TenantHistory.newBuilder()
                         .setLastNumber(Math.max(history.getLastNumber(), number))
-                        .addAllFormerHosts(
-                                former.stream()
-                                        .skip(Math.max(0, former.size() - FORMER_HOSTS_MAX))
-                                        .toList())
+                        .addAllFormerHosts(latest)
                         .build());
     }
 }

@@ -1,5 +1,6 @@
 package io.metastore.verification;
 
+import io.metastore.mvcc.hash.StoreHash;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -28,25 +29,16 @@ public final class InitialCheck {
      *     may be wrong
      */
     public CompletionStage<Void> run() {
-        return hashes.computed(0)
-                .thenCompose(
-                        own ->
-                                hashes.computedByPeers(own.hash().revision())
-                                        .thenAccept(
-                                                peers ->
-                                                        judge(
-                                                                new Inconsistency(
-                                                                        "data differs at the start",
-                                                                        Verdict.guilty(
-                                                                                hashes.memberId(),
-                                                                                own.hash(),
-                                                                                peers),
-                                                                        own.hash(),
-                                                                        peers))));
+        return hashes.computed(0).thenCompose(own -> compare(own.hash()));
     }
 
-    private void judge(Inconsistency finding) {
-        List<Long> guilty = finding.guilty();
+    private CompletionStage<Void> compare(StoreHash own) {
+        return hashes.computedByPeers(own.revision()).thenAccept(peers -> judge(own, peers));
+    }
+
+    private void judge(StoreHash own, List<PeerHash> peers) {
+        List<Long> guilty = Verdict.guilty(hashes.memberId(), own, peers);
+        var finding = new Inconsistency("data differs at the start", guilty, own, peers);
         if (guilty.contains(hashes.memberId()) || guilty.contains(Inconsistency.NOBODY)) {
             throw new InconsistentDataException(hashes.memberId(), finding);
         }

@@ -42,12 +42,11 @@ public final class RemainingCheck {
                         first ->
                                 first == Result.DIFFERENT || (urgent && first == Result.EQUAL)
                                         ? CompletableFuture.completedStage(first)
-                                        : ofAllData(memberId)
-                                                .thenApply(
-                                                        all ->
-                                                                all == Result.UNKNOWN
-                                                                        ? first
-                                                                        : all));
+                                        : ofAllDataOr(first, memberId));
+    }
+
+    private CompletionStage<Result> ofAllDataOr(Result first, long memberId) {
+        return ofAllData(memberId).thenApply(all -> all == Result.UNKNOWN ? first : all);
     }
 
     /**

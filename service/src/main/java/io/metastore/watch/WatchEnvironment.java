@@ -21,13 +21,4 @@ public record WatchEnvironment(
         PageReads pageReads,
         RandomGenerator random,
         Budget memory,
-        WatchTime time) {
-    /** Without limits of memory or time. */
-    public WatchEnvironment(
-            History history,
-            LongFunction<ResponseHeader> headers,
-            PageReads pageReads,
-            RandomGenerator random) {
-        this(history, headers, pageReads, random, new Budget(() -> Long.MAX_VALUE), WatchTime.FREE);
-    }
-}
+        WatchTime time) {}

@@ -13,8 +13,6 @@ record WatchResponses(LongFunction<ResponseHeader> headers, int fragmentBytesMax
     /** The watch id in rejections and in answers to progress requests. */
     static final long NO_WATCHER = -1;
 
-
-
     WatchResponse created(long watchId, long revision) {
         return response(watchId, revision).setCreated(true).build();
     }

@@ -11,6 +11,7 @@ import io.metastore.node.access.Caller;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.FindRequest;
 import io.metastore.node.browse.ReadPoint;
+import io.metastore.query.Query;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -116,7 +117,8 @@ final class NodeServicesTest {
                         FindRequest.Where.KEY,
                         ByteString.EMPTY,
                         1,
-                        new ReadPoint(0, true));
+                        new ReadPoint(0, true),
+                        Query.NONE);
         BrowseService browsing = member.node().tenant().browsing();
         long before = browsing.rejected();
 

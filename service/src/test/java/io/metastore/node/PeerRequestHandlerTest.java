@@ -7,6 +7,7 @@ import com.google.protobuf.UnknownFieldSet;
 import io.metastore.member.Identity;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.MembershipController;
+import io.metastore.node.membership.Placement;
 import io.metastore.node.membership.ReconfigurationRules;
 import io.metastore.peer.ClusterRequest;
 import io.metastore.peer.ClusterResponse;
@@ -31,8 +32,9 @@ final class PeerRequestHandlerTest {
                     new MembershipController(
                             new ClusterView(
                                     new Identity(9, 1, "one", List.of(), List.of()),
-                                    member.members),
-                            new ReconfigurationRules(true, 1, 1_000),
+                                    member.members,
+                                    Placement.DEFAULT),
+                            new ReconfigurationRules(true, 1, 1_000, false),
                             member.consensus,
                             member.leadership,
                             member.environment.environment()),

@@ -35,9 +35,11 @@ import io.metastore.node.state.Replica;
 import io.metastore.node.state.RoleTracker;
 import io.metastore.node.state.StateSnapshots;
 import io.metastore.node.state.Stores;
+import io.metastore.turns.Budget;
 import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
 import io.metastore.watch.WatchLimits;
+import io.metastore.watch.WatchTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -87,14 +89,17 @@ public final class ReplicaFixture {
                         command -> CommandFields.KNOWN.encode(command, stores.level().current()),
                         timer::nanoTime);
         Identity identity = new Identity(9, 1, "one", List.of(), List.of());
-        headers = new Headers(identity, leadership, store::revision);
+        headers =
+                new Headers(identity.clusterId(), identity.memberId(), leadership, store::revision);
         watches =
                 new WatchHub(
                         new WatchEnvironment(
                                 stores.history(new CorruptionGuard(cause -> {})),
                                 headers,
                                 AmpleMemory.pages(Runnable::run),
-                                new SplittableRandom(1)),
+                                new SplittableRandom(1),
+                                new Budget(() -> Long.MAX_VALUE),
+                                WatchTime.FREE),
                         WatchLimits.defaults(),
                         store.revision());
         Applier applier = new Applier(stores.state(), headers, watches::isPrevKvWanted);

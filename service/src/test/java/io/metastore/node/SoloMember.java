@@ -177,7 +177,7 @@ public final class SoloMember implements AutoCloseable {
                 NOWHERE,
                 ProposalLimits.of(REQUEST_BYTES_MAX, TIMEOUT_MILLIS, 256 << 20, 32_768, 16 << 20),
                 WatchLimits.defaults(),
-                new ReconfigurationRules(true, 1, TIMEOUT_MILLIS),
+                new ReconfigurationRules(true, 1, TIMEOUT_MILLIS, false),
                 placement,
                 new CompactionSettings(
                         1_000,

@@ -15,6 +15,7 @@ import io.metastore.mvcc.PreviousVersions;
 import io.metastore.mvcc.StoreFixture;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.kv.WatchPages;
+import io.metastore.turns.Budget;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
@@ -55,7 +56,9 @@ final class LargeRevisionTest {
                         new Stored(),
                         WatchFixture::header,
                         new WatchPages(memory, threads),
-                        new Random(1));
+                        new Random(1),
+                        new Budget(() -> Long.MAX_VALUE),
+                        WatchTime.FREE);
         stream = new WatchHub(environment, WatchLimits.defaults(), 5).open(sink, threads);
     }
 

@@ -5,6 +5,7 @@ import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.etcdserverpb.WatchCancelRequest;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.node.kv.AmpleMemory;
+import io.metastore.turns.Budget;
 import java.util.Random;
 
 /** A hub over a fake history with one stream, everything run by hand on one thread. */
@@ -30,7 +31,12 @@ final class WatchFixture {
 
     static WatchEnvironment environment(History history, ManualExecutor catchUp) {
         return new WatchEnvironment(
-                history, WatchFixture::header, AmpleMemory.pages(catchUp), new Random(1));
+                history,
+                WatchFixture::header,
+                AmpleMemory.pages(catchUp),
+                new Random(1),
+                new Budget(() -> Long.MAX_VALUE),
+                WatchTime.FREE);
     }
 
     static ResponseHeader header(long revision) {

@@ -7,6 +7,7 @@ import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
 import io.metastore.mvcc.Change;
 import io.metastore.node.kv.AmpleMemory;
+import io.metastore.turns.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -38,7 +39,9 @@ class WatchStressTest {
                                 history,
                                 WatchFixture::header,
                                 AmpleMemory.pages(catchUp),
-                                new Random(3)),
+                                new Random(3),
+                                new Budget(() -> Long.MAX_VALUE),
+                                WatchTime.FREE),
                         WatchFixture.limits(4),
                         1);
         List<StopAndGo> sinks = new ArrayList<>();

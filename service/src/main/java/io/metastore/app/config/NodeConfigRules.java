@@ -142,18 +142,7 @@ final class NodeConfigRules {
                 node.cluster().members().stream()
                         .filter(member -> member.name().equals(name))
                         .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new SettingException(
-                                                ("initial-cluster: couldn't find local name \"%s\""
-                                                                + " in the initial cluster "
-                                                                + "configuration; it must contain %s=%s")
-                                                        .formatted(
-                                                                name,
-                                                                name,
-                                                                node.urls()
-                                                                        .advertisePeer()
-                                                                        .get(0))));
+                        .orElseThrow(() -> notInCluster(node, name));
         if (!sorted(own.peerUrls()).equals(sorted(node.urls().advertisePeer()))) {
             throw new SettingException(
                     ("--initial-cluster has %s=%s but --initial-advertise-peer-urls is %s; both"
@@ -166,6 +155,14 @@ final class NodeConfigRules {
         different(
                 "initial-cluster",
                 node.cluster().members().stream().flatMap(m -> m.peerUrls().stream()).toList());
+    }
+
+    private static SettingException notInCluster(NodeConfig node, String name) {
+        return new SettingException(
+                ("initial-cluster: couldn't find local name \"%s\""
+                                + " in the initial cluster "
+                                + "configuration; it must contain %s=%s")
+                        .formatted(name, name, node.urls().advertisePeer().get(0)));
     }
 
     private static List<URI> sorted(List<URI> urls) {

@@ -41,16 +41,14 @@ final class Overrides {
     }
 
     private static SettingSource reloadable(SettingSource source) {
-        source.settings()
-                .forEach(
-                        (name, given) -> {
-                            if (!SettingsTable.all().contains(given.setting())
-                                    || !given.setting().isReloadable()) {
-                                throw new SettingException(
-                                        "%s (from %s) is not reloadable, so it does not belong in the %s"
-                                                .formatted(name, given.origin(), FILE));
-                            }
-                        });
+        for (var entry : source.settings().entrySet()) {
+            GivenSetting given = entry.getValue();
+            if (!SettingsTable.all().contains(given.setting()) || !given.setting().isReloadable()) {
+                throw new SettingException(
+                        "%s (from %s) is not reloadable, so it does not belong in the %s"
+                                .formatted(entry.getKey(), given.origin(), FILE));
+            }
+        }
         return source;
     }
 }

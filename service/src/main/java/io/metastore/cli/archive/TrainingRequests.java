@@ -19,13 +19,11 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Requests that load most of the classes that clients and other members need.
- * 
+ *
  * @param alive whether both run
  */
 record TrainingRequests(TrainingMember member, TrainingMember partner, BooleanSupplier alive) {
     private static final long START_SECONDS_MAX = 300;
-
-
 
     /**
      * Sends all requests.

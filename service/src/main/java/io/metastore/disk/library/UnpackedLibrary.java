@@ -109,15 +109,12 @@ public final class UnpackedLibrary {
             ownWay.run();
             return Optional.empty();
         } catch (UnsatisfiedLinkError | RuntimeException e) {
+            String tried = places.stream().map(Path::toString).collect(Collectors.joining(" or "));
             throw new NativeLibraryException(
                     ("cannot load the native library of RocksDB from %s (%s). It needs a directory"
                                     + " that this user can write to and that is not mounted noexec;"
                                     + " name one with METASTORE_JAVA_OPTS=-Djava.io.tmpdir=DIRECTORY")
-                            .formatted(
-                                    places.stream()
-                                            .map(Path::toString)
-                                            .collect(Collectors.joining(" or ")),
-                                    e.getMessage()),
+                            .formatted(tried, e.getMessage()),
                     e);
         }
     }

@@ -23,19 +23,13 @@ final class GatewayTimeout {
         if (header == null) {
             return;
         }
-        parse(header)
-                .ifPresentOrElse(
-                        timeout -> {
-                            long timer =
-                                    vertx.setTimer(
-                                            Math.max(1, timeout.toMillis()),
-                                            fired -> call.abort(EXCEEDED));
-                            request.response().endHandler(end -> vertx.cancelTimer(timer));
-                        },
-                        () ->
-                                call.abort(
-                                        Status.INVALID_ARGUMENT.withDescription(
-                                                "invalid grpc-timeout: " + header)));
+        Duration timeout = parse(header).orElse(null);
+        if (timeout == null) {
+            call.abort(Status.INVALID_ARGUMENT.withDescription("invalid grpc-timeout: " + header));
+            return;
+        }
+        long timer = vertx.setTimer(Math.max(1, timeout.toMillis()), fired -> call.abort(EXCEEDED));
+        request.response().endHandler(end -> vertx.cancelTimer(timer));
     }
 
     static Optional<Duration> parse(String header) {

@@ -44,6 +44,7 @@ import io.metastore.node.replication.Proposer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -77,17 +78,16 @@ public final class AuthService {
     /** What the client itself may do. Without a leader, as far as this member knows. */
     public CompletionStage<UserAccess> access(Caller caller) {
         String user = caller.principal().user();
+        Supplier<CompletionStage<UserAccess>> access =
+                () -> CompletableFuture.completedFuture(reader.access(user));
+        var request = StatusRequest.getDefaultInstance();
         return reads.latest(caller.executor())
                 .thenCompose(
                         point ->
                                 user.isEmpty()
-                                        ? CompletableFuture.completedFuture(reader.access(user))
+                                        ? access.get()
                                         : caller.reading(
-                                                StatusRequest.getDefaultInstance(),
-                                                check -> check.user(user),
-                                                () ->
-                                                        CompletableFuture.completedFuture(
-                                                                reader.access(user))));
+                                                request, check -> check.user(user), access));
     }
 
     public CompletionStage<AuthUserGetResponse> userGet(AuthUserGetRequest request, Caller caller) {
@@ -144,13 +144,9 @@ public final class AuthService {
             Caller caller,
             Consumer<PermissionCheck> permission,
             Supplier<T> read) {
+        Supplier<CompletionStage<T>> result = () -> CompletableFuture.completedFuture(read.get());
         return reads.linearizable(caller.executor(), caller.trace())
-                .thenCompose(
-                        point ->
-                                caller.reading(
-                                        request,
-                                        permission,
-                                        () -> CompletableFuture.completedFuture(read.get())));
+                .thenCompose(point -> caller.reading(request, permission, result));
     }
 
     /** Before the first user exists, nobody could sign in, so there must be a root user. */
@@ -285,17 +281,12 @@ public final class AuthService {
             Supplier<CompletionStage<Command.Builder>> command,
             Class<T> type,
             Caller caller) {
+        Function<Command.Builder, CompletionStage<Message>> submit =
+                ready ->
+                        proposals.submit(caller.authored(ready), caller.executor(), caller.trace());
         return caller.changing(
                 request,
                 PermissionCheck::root,
-                () ->
-                        command.get()
-                                .thenCompose(
-                                        ready ->
-                                                proposals.submit(
-                                                        caller.authored(ready),
-                                                        caller.executor(),
-                                                        caller.trace()))
-                                .thenApply(type::cast));
+                () -> command.get().thenCompose(submit).thenApply(type::cast));
     }
 }

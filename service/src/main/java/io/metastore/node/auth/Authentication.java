@@ -35,29 +35,25 @@ public final class Authentication {
                         settings.waitingPasswordsMax(),
                         environment.executors().passwords(),
                         environment.nanoTime());
-        passwords =
-                new Passwords(
-                        settings.bcryptCost(),
-                        turns,
-                        new RecentPasswords(
-                                TokenKey.randomKey(environment.randomLongs()),
-                                environment.nanoTime()),
-                        environment.randomLongs());
+        var recent =
+                new RecentPasswords(
+                        TokenKey.randomKey(environment.randomLongs()), environment.nanoTime());
+        passwords = new Passwords(settings.bcryptCost(), turns, recent, environment.randomLongs());
         if (!realm.isEmpty()) {
             passwords.shareThread();
         }
-        Tokens tokens =
-                settings.jwt() == null
-                        ? new SimpleTokens(
-                                        new TokenKey(users, proposals, environment.randomLongs()),
-                                        new TokenUses(users, proposals),
-                                        settings.tokenTtlMillis(),
-                                        environment.wallMillis())
-                                .remembering(
-                                        realm.isEmpty()
-                                                ? SimpleTokens.SESSIONS_MAX
-                                                : SimpleTokens.TENANT_SESSIONS_MAX)
-                        : new JwtTokens(settings.jwt(), environment.wallMillis(), realm);
+        Tokens tokens;
+        if (settings.jwt() == null) {
+            var key = new TokenKey(users, proposals, environment.randomLongs());
+            var uses = new TokenUses(users, proposals);
+            int sessionsMax =
+                    realm.isEmpty() ? SimpleTokens.SESSIONS_MAX : SimpleTokens.TENANT_SESSIONS_MAX;
+            tokens =
+                    new SimpleTokens(key, uses, settings.tokenTtlMillis(), environment.wallMillis())
+                            .remembering(sessionsMax);
+        } else {
+            tokens = new JwtTokens(settings.jwt(), environment.wallMillis(), realm);
+        }
         signIn = new SignIn(users, reads, headers, passwords, tokens);
         service = new AuthService(new AuthReader(users, headers), reads, proposals, passwords);
     }

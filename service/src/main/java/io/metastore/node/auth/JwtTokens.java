@@ -49,10 +49,6 @@ final class JwtTokens implements Tokens {
     private final LongSupplier wallMillis;
     private final Map<String, Verified> verified = new ConcurrentHashMap<>();
 
-    JwtTokens(JwtSettings settings, LongSupplier wallMillis) {
-        this(settings, wallMillis, "");
-    }
-
     JwtTokens(JwtSettings settings, LongSupplier wallMillis, String realm) {
         this.realm = realm;
         this.settings = settings;

@@ -20,13 +20,11 @@ record TokenUses(AuthStore users, Proposer proposals) {
      * @param expiredMillis tokens that were last used before this have expired
      */
     void share(ByteString token, long usedMillis, long expiredMillis) {
-        proposals.submitOwn(
-                Command.newBuilder()
-                        .setAuthTokenUse(
-                                AuthTokenUse.newBuilder()
-                                        .setToken(token)
-                                        .setUsedUnixMillis(usedMillis)
-                                        .setExpiredUnixMillis(expiredMillis)),
-                Runnable::run);
+        var use =
+                AuthTokenUse.newBuilder()
+                        .setToken(token)
+                        .setUsedUnixMillis(usedMillis)
+                        .setExpiredUnixMillis(expiredMillis);
+        proposals.submitOwn(Command.newBuilder().setAuthTokenUse(use), Runnable::run);
     }
 }

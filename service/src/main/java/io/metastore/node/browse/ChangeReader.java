@@ -17,8 +17,6 @@ record ChangeReader(HistoryReader history) {
     /** Revisions that one page looks through, whatever keys they changed. */
     static final int REVISIONS_MAX = 10_000;
 
-
-
     /**
      * @param state the state up to which changes are shown
      * @param readable what the caller may read, asked after the changes have been read

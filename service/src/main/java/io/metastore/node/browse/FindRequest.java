@@ -38,15 +38,4 @@ public record FindRequest(
         }
         limit = Math.min(limit, LIMIT_MAX);
     }
-
-    /** A search for a text alone. */
-    public FindRequest(
-            ByteString prefix,
-            ByteString text,
-            Where in,
-            ByteString from,
-            int limit,
-            ReadPoint at) {
-        this(prefix, text, in, from, limit, at, Query.NONE);
-    }
 }

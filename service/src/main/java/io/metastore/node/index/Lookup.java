@@ -47,16 +47,15 @@ public final class Lookup {
         this.obstacle = "the index " + name + " is too far from the revision of the search";
         this.state = state;
         this.terms = terms;
-        this.keys =
-                LongStream.of(terms)
-                        .map(
-                                term ->
-                                        state.rows()
-                                                .count(
-                                                        FieldIndex.BY_TERM,
-                                                        FieldIndex.row(term, new byte[0]),
-                                                        FieldIndex.endOf(term)))
-                        .sum();
+        this.keys = LongStream.of(terms).map(term -> count(state, term)).sum();
+    }
+
+    private static long count(FieldIndex.State state, long term) {
+        return state.rows()
+                .count(
+                        FieldIndex.BY_TERM,
+                        FieldIndex.row(term, new byte[0]),
+                        FieldIndex.endOf(term));
     }
 
     public String name() {

@@ -1,6 +1,9 @@
 package io.metastore.node.lock;
 
+import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
+import io.metastore.api.etcdserverpb.TxnRequest;
+import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.v3electionpb.CampaignRequest;
 import io.metastore.api.v3electionpb.CampaignResponse;
 import io.metastore.api.v3electionpb.LeaderKey;
@@ -36,21 +39,18 @@ public final class ElectionService {
                         request.getLease(),
                         request.getValue(),
                         EtcdError.ELECTION_NOT_LEADER);
-        return new Waiter<>(
-                        environment,
-                        caller,
-                        wish,
-                        (place, header) ->
-                                CampaignResponse.newBuilder()
-                                        .setHeader(place.header())
-                                        .setLeader(
-                                                LeaderKey.newBuilder()
-                                                        .setName(request.getName())
-                                                        .setKey(place.key())
-                                                        .setRev(place.createRevision())
-                                                        .setLease(place.lease()))
-                                        .build())
+        return new Waiter<>(environment, caller, wish, (place, header) -> elected(request, place))
                 .start();
+    }
+
+    private static CampaignResponse elected(CampaignRequest request, Place place) {
+        LeaderKey.Builder leader =
+                LeaderKey.newBuilder()
+                        .setName(request.getName())
+                        .setKey(place.key())
+                        .setRev(place.createRevision())
+                        .setLease(place.lease());
+        return CampaignResponse.newBuilder().setHeader(place.header()).setLeader(leader).build();
     }
 
     /** Changes the proposal of a leader. */
@@ -61,17 +61,7 @@ public final class ElectionService {
         LeaderKey leader = request.getLeader();
         return environment
                 .leaseOrNew(leader.getLease(), caller)
-                .thenCompose(
-                        lease ->
-                                environment
-                                        .kv()
-                                        .txn(
-                                                QueueRequests.change(
-                                                        leader.getKey(),
-                                                        leader.getRev(),
-                                                        lease,
-                                                        request.getValue()),
-                                                caller))
+                .thenCompose(lease -> change(leader, lease, request.getValue(), caller))
                 .thenApply(
                         response -> {
                             if (!response.getSucceeded()) {
@@ -81,6 +71,12 @@ public final class ElectionService {
                                     .setHeader(response.getHeader())
                                     .build();
                         });
+    }
+
+    private CompletionStage<TxnResponse> change(
+            LeaderKey leader, long lease, ByteString value, Caller caller) {
+        TxnRequest change = QueueRequests.change(leader.getKey(), leader.getRev(), lease, value);
+        return environment.kv().txn(change, caller);
     }
 
     /** Returns the leader and its proposal. */

@@ -5,6 +5,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.ResponseHeader;
+import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.node.access.Caller;
@@ -54,44 +55,29 @@ final class LockQueue {
     CompletionStage<Place> enter(long lease, @Nullable ByteString proposal) {
         ByteString key = QueueRequests.key(name, lease);
         ByteString value = proposal == null ? ByteString.EMPTY : proposal;
-        return environment
-                .kv()
-                .txn(QueueRequests.enter(key, lease, value), caller)
-                .thenCompose(
-                        response -> {
-                            if (response.getSucceeded()) {
-                                return CompletableFuture.completedFuture(
-                                        created(key, lease, response));
-                            }
-                            KeyValue existing =
-                                    response.getResponses(0).getResponseRange().getKvs(0);
-                            Place place =
-                                    new Place(
-                                            key,
-                                            lease,
-                                            existing.getCreateRevision(),
-                                            false,
-                                            response.getHeader());
-                            return proposal == null || proposal.equals(existing.getValue())
-                                    ? CompletableFuture.completedFuture(place)
-                                    : propose(place, proposal);
-                        });
+        return txn(QueueRequests.enter(key, lease, value), caller)
+                .thenCompose(response -> entered(key, lease, proposal, response));
     }
 
-    private static Place created(ByteString key, long lease, TxnResponse response) {
-        return new Place(
-                key, lease, response.getHeader().getRevision(), true, response.getHeader());
+    private CompletionStage<Place> entered(
+            ByteString key, long lease, @Nullable ByteString proposal, TxnResponse response) {
+        ResponseHeader header = response.getHeader();
+        if (response.getSucceeded()) {
+            return CompletableFuture.completedFuture(
+                    new Place(key, lease, header.getRevision(), true, header));
+        }
+        KeyValue existing = response.getResponses(0).getResponseRange().getKvs(0);
+        Place place = new Place(key, lease, existing.getCreateRevision(), false, header);
+        return proposal == null || proposal.equals(existing.getValue())
+                ? CompletableFuture.completedFuture(place)
+                : propose(place, proposal);
     }
 
     /** Changes the value. If the key was deleted in the meantime, the next view shows it. */
     private CompletionStage<Place> propose(Place place, ByteString proposal) {
-        return environment
-                .kv()
-                .txn(
-                        QueueRequests.change(
-                                place.key(), place.createRevision(), place.lease(), proposal),
-                        caller)
-                .thenApply(response -> place);
+        var change =
+                QueueRequests.change(place.key(), place.createRevision(), place.lease(), proposal);
+        return txn(change, caller).thenApply(response -> place);
     }
 
     /**
@@ -100,9 +86,7 @@ final class LockQueue {
      * @param serializable whether the state of this member is recent enough
      */
     CompletionStage<View> look(Place place, boolean serializable) {
-        return environment
-                .kv()
-                .txn(QueueRequests.look(name, place, serializable), established)
+        return txn(QueueRequests.look(name, place, serializable), established)
                 .thenApply(
                         response -> {
                             RangeResponse own = response.getResponses(0).getResponseRange();
@@ -129,21 +113,20 @@ final class LockQueue {
 
     private void leave(Place place, CompletableFuture<Void> left) {
         Caller member = Caller.ofMember(caller.executor());
-        environment
-                .kv()
-                .txn(QueueRequests.leave(place.key(), place.createRevision()), member)
+        txn(QueueRequests.leave(place.key(), place.createRevision()), member)
                 .whenComplete(
                         (response, failure) -> {
                             if (failure != null && mayPass(failure)) {
-                                environment
-                                        .timer()
-                                        .after(
-                                                RETRY_MILLIS,
-                                                () -> member.execute(() -> leave(place, left)));
+                                Runnable again = () -> member.execute(() -> leave(place, left));
+                                environment.timer().after(RETRY_MILLIS, again);
                             } else {
                                 left.complete(null);
                             }
                         });
+    }
+
+    private CompletionStage<TxnResponse> txn(TxnRequest request, Caller author) {
+        return environment.kv().txn(request, author);
     }
 
     private static boolean mayPass(Throwable failure) {

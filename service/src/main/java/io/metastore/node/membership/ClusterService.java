@@ -60,13 +60,7 @@ public final class ClusterService {
                     List<String> names = hosts.get();
                     List<String> urls =
                             member.getClientURLsList().stream()
-                                    .map(
-                                            url ->
-                                                    names.isEmpty()
-                                                            ? url
-                                                            : url.replaceFirst(
-                                                                    "^(https?://)(\\[.*]|[^:/]*)",
-                                                                    "$1" + names.get(0)))
+                                    .map(url -> withHost(url, names))
                                     .distinct()
                                     .toList();
                     return member.toBuilder()
@@ -76,6 +70,12 @@ public final class ClusterService {
                             .build();
                 };
         return service;
+    }
+
+    private static String withHost(String url, List<String> names) {
+        return names.isEmpty()
+                ? url
+                : url.replaceFirst("^(https?://)(\\[.*]|[^:/]*)", "$1" + names.get(0));
     }
 
     /** The administrator stays a client of the members' own names. */
@@ -93,15 +93,14 @@ public final class ClusterService {
                         ? reads.linearizable(caller.executor(), caller.trace())
                         : CompletableFuture.completedFuture(null);
         return caller.permitted(
-                request,
-                PermissionCheck::signedIn,
-                () ->
-                        point.thenApply(
-                                unused ->
-                                        MemberListResponse.newBuilder()
-                                                .setHeader(headers.apply(0))
-                                                .addAllMembers(members(caller))
-                                                .build()));
+                request, PermissionCheck::signedIn, () -> point.thenApply(unused -> list(caller)));
+    }
+
+    private MemberListResponse list(Caller caller) {
+        return MemberListResponse.newBuilder()
+                .setHeader(headers.apply(0))
+                .addAllMembers(members(caller))
+                .build();
     }
 
     /** The members as far as this one knows, as a part of its status. A learner tells them too. */

@@ -27,10 +27,6 @@ public final class ClusterView {
     private volatile List<Long> corruptMembers = List.of();
     private volatile boolean corrupt;
 
-    public ClusterView(Identity identity, MemberStore store) {
-        this(identity, store, Placement.DEFAULT);
-    }
-
     public ClusterView(Identity identity, MemberStore store, Placement placement) {
         this.identity = identity;
         this.placement = placement;

@@ -9,13 +9,8 @@ import java.util.function.Predicate;
 
 /** Waits until the Raft configuration has followed a change of the member list. Any thread. */
 record ConfigurationWaiter(
-            RaftMembership membership,
-            Leadership leadership,
-            TaskScheduler timer,
-            long timeoutMillis) {
+        RaftMembership membership, Leadership leadership, TaskScheduler timer, long timeoutMillis) {
     static final long RETRY_MILLIS = 10;
-
-
 
     /** Completes when the leader confirms that a member votes; fails after the time-out. */
     CompletionStage<Void> untilVoter(long memberId) {

@@ -22,7 +22,7 @@ import java.util.concurrent.Executor;
  * <p>Works at any member and on any thread.
  */
 record LearnerPromotion(
-            PromotionInquiry inquiry, Proposals proposals, ConfigurationWaiter configuration) {
+        PromotionInquiry inquiry, Proposals proposals, ConfigurationWaiter configuration) {
     /**
      * Completes, on any thread, when the member votes.
      *

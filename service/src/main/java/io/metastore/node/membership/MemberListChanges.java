@@ -19,14 +19,14 @@ import java.util.function.LongSupplier;
 /**
  * Checks and proposes changes of the member list. {@link Reconfiguration} makes the Raft
  * configuration follow. Any thread; a rejected change throws at once.
- * 
+ *
  * @param unixSeconds the clock that ids of new members are derived from
  */
 record MemberListChanges(
-            MemberChecks checks,
-            Proposals proposals,
-            ConfigurationWaiter configuration,
-            LongSupplier unixSeconds) {
+        MemberChecks checks,
+        Proposals proposals,
+        ConfigurationWaiter configuration,
+        LongSupplier unixSeconds) {
     /** Completes on the executor when the new member is in the list. */
     CompletionStage<MemberAddResponse> add(MemberAddRequest request, Executor executor) {
         MemberAddition addition =

@@ -14,15 +14,13 @@ import java.util.concurrent.CompletionStage;
  * the leader's log. {@link PromotionInquiry} asks for it. Any thread.
  */
 record PromotionCheck(
-            ClusterView cluster,
-            Leadership leadership,
-            ReconfigurationRules rules,
-            Consensus consensus,
-            PeerRequestSender requests) {
+        ClusterView cluster,
+        Leadership leadership,
+        ReconfigurationRules rules,
+        Consensus consensus,
+        PeerRequestSender requests) {
     /** In tenths of the leader's log. */
     private static final int READY_TENTHS = 9;
-
-
 
     /** Never fails; a learner that does not respond is not ready. */
     CompletionStage<Verdict> check(long learnerId) {

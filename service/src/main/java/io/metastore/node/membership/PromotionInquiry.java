@@ -10,19 +10,17 @@ import java.util.concurrent.CompletionStage;
 /**
  * Asks the leader, which may be this member, for its {@link PromotionCheck}, and repeats the
  * question while there is no leader. Any thread.
- * 
+ *
  * @param own the check of this member, for when it leads
  * @param timeoutMillis how long to wait for a leader's decision
  */
 record PromotionInquiry(
-            PromotionCheck own,
-            Leadership leadership,
-            PeerRequestSender requests,
-            TaskScheduler timer,
-            long timeoutMillis) {
+        PromotionCheck own,
+        Leadership leadership,
+        PeerRequestSender requests,
+        TaskScheduler timer,
+        long timeoutMillis) {
     private static final long RETRY_MILLIS = 250;
-
-
 
     /** Never fails; {@code NOT_LEADER} means that no leader decided in time. */
     CompletionStage<Verdict> ask(long learnerId) {

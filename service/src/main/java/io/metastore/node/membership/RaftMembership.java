@@ -14,8 +14,6 @@ record RaftMembership(ClusterView cluster, Consensus consensus, PeerRequestSende
     private static final RaftMembershipResponse UNSETTLED =
             RaftMembershipResponse.getDefaultInstance();
 
-
-
     /** What this member knows; settled only while it leads. */
     CompletionStage<RaftMembershipResponse> known(long memberId) {
         return consensus

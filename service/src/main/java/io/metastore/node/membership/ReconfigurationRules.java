@@ -10,9 +10,4 @@ package io.metastore.node.membership;
  * @param autoRepair whether damaged members are replaced without a person
  */
 public record ReconfigurationRules(
-        boolean strict, int learnersMax, long timeoutMillis, boolean autoRepair) {
-    /** Rules without automatic repair. */
-    public ReconfigurationRules(boolean strict, int learnersMax, long timeoutMillis) {
-        this(strict, learnersMax, timeoutMillis, false);
-    }
-}
+        boolean strict, int learnersMax, long timeoutMillis, boolean autoRepair) {}

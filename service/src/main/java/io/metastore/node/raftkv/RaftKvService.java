@@ -94,15 +94,11 @@ public final class RaftKvService {
                 .thenApply(
                         response -> {
                             GetResponse.Builder answer = GetResponse.newBuilder();
-                            response.getKvsList()
-                                    .forEach(
-                                            version ->
-                                                    answer.setKv(
-                                                            ScanPages.kv(version).toBuilder()
-                                                                    .setTimestamp(
-                                                                            browsing.secondOf(
-                                                                                    version
-                                                                                            .getModRevision()))));
+                            for (var version : response.getKvsList()) {
+                                long second = browsing.secondOf(version.getModRevision());
+                                answer.setKv(
+                                        ScanPages.kv(version).toBuilder().setTimestamp(second));
+                            }
                             return answer.setRevision(response.getHeader().getRevision()).build();
                         });
     }

@@ -1,7 +1,6 @@
 package io.metastore.node.replication;
 
 import io.metastore.api.etcdserverpb.ResponseHeader;
-import io.metastore.member.Identity;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 
@@ -16,13 +15,9 @@ public final class Headers implements LongFunction<ResponseHeader> {
     private volatile ResponseHeader last;
 
     /**
+     * @param clusterId that of the cluster or of a tenant
      * @param currentRevision the revision of the applied state
      */
-    public Headers(Identity identity, Leadership leadership, LongSupplier currentRevision) {
-        this(identity.clusterId(), identity.memberId(), leadership, currentRevision);
-    }
-
-    /** The same with the cluster ID of a tenant. */
     public Headers(
             long clusterId, long memberId, Leadership leadership, LongSupplier currentRevision) {
         this.clusterId = clusterId;

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /**
  * Changes that a leader makes to the configuration of its group. Any thread.
- * 
+ *
  * @param threads call the library, whose lock may be held by a thread that hangs
  * @param intervalMillis time between two empty entries while a new voter catches up
  */

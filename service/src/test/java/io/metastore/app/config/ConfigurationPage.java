@@ -157,7 +157,13 @@ final class ConfigurationPage {
                         setting.name(),
                         preset,
                         setting.type().allowed(),
-                        setting.status().title(),
+                        switch (setting.status()) {
+                            case EFFECTIVE -> "works";
+                            case RELOADABLE -> "works, reloadable";
+                            case ACCEPTED -> "accepted, no effect";
+                            case BLOCKED -> "not available yet, refused at start";
+                            case REMOVED -> "removed, refused at start";
+                        },
                         setting.meaning());
     }
 }

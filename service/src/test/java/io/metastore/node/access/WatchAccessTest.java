@@ -17,11 +17,13 @@ import io.metastore.mvcc.HistoryRequest;
 import io.metastore.mvcc.PreviousVersions;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.kv.AmpleMemory;
+import io.metastore.turns.Budget;
 import io.metastore.watch.History;
 import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
 import io.metastore.watch.WatchLimits;
 import io.metastore.watch.WatchSink;
+import io.metastore.watch.WatchTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -46,7 +48,9 @@ class WatchAccessTest {
                                 new NoHistory(),
                                 revision -> ResponseHeader.getDefaultInstance(),
                                 AmpleMemory.pages(Runnable::run),
-                                new Random(1)),
+                                new Random(1),
+                                new Budget(() -> Long.MAX_VALUE),
+                                WatchTime.FREE),
                         WatchLimits.defaults(),
                         1);
         users.onChange(hub::permissionsChanged);

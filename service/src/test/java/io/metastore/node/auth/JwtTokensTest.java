@@ -151,7 +151,7 @@ class JwtTokensTest {
     }
 
     private JwtTokens tokens(JwtSettings settings) {
-        return new JwtTokens(settings, () -> nowMillis);
+        return new JwtTokens(settings, () -> nowMillis, "");
     }
 
     /** Makes the keys of a method and reads them back. */

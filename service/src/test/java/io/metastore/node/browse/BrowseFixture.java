@@ -83,7 +83,12 @@ final class BrowseFixture {
     private KvService kv(
             MessageMemory memory, CorruptionGuard guard, LinearizableReads reads, KvLimits limits) {
         var identity = new Identity(9, 1, "one", List.of(), List.of());
-        var headers = new Headers(identity, member.leadership, member.store::revision);
+        var headers =
+                new Headers(
+                        identity.clusterId(),
+                        identity.memberId(),
+                        member.leadership,
+                        member.store::revision);
         var responses = new ResponseBuilder(memory, Runnable::run);
         var space =
                 new SpaceGuards(

@@ -10,6 +10,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.mvccpb.Event.EventType;
 import io.metastore.node.access.Caller;
 import io.metastore.node.browse.FindRequest.Where;
+import io.metastore.query.Query;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -67,7 +68,7 @@ final class BrowseServiceTest {
 
     private static FindRequest search(Where in, ByteString from) {
         return new FindRequest(
-                ByteString.EMPTY, bytes("needle"), in, from, 1, new ReadPoint(0, true));
+                ByteString.EMPTY, bytes("needle"), in, from, 1, new ReadPoint(0, true), Query.NONE);
     }
 
     @Test

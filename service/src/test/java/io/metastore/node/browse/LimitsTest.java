@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.mvcc.AnswerRoom;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
+import io.metastore.query.Query;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,8 @@ final class LimitsTest {
                             FindRequest.Where.VALUE,
                             ByteString.EMPTY,
                             10,
-                            ReadPoint.NEWEST);
+                            ReadPoint.NEWEST,
+                            Query.NONE);
             AtomicLong nanos = new AtomicLong();
 
             // Each look at the clock takes 0.6 seconds.

@@ -9,6 +9,7 @@ import io.metastore.api.authpb.Permission;
 import io.metastore.api.etcdserverpb.AuthEnableRequest;
 import io.metastore.command.Command;
 import io.metastore.node.access.Caller;
+import io.metastore.query.Query;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -70,7 +71,13 @@ final class PermissionsTest {
 
         FindRequest find =
                 new FindRequest(
-                        ALL, bytes("mine"), FindRequest.Where.BOTH, ALL, 10, ReadPoint.NEWEST);
+                        ALL,
+                        bytes("mine"),
+                        FindRequest.Where.BOTH,
+                        ALL,
+                        10,
+                        ReadPoint.NEWEST,
+                        Query.NONE);
         assertThat(member.await(member.service.find(find, alice)).hits()).hasSize(1);
     }
 

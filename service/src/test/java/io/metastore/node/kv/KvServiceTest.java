@@ -58,7 +58,12 @@ final class KvServiceTest {
     void a_repeated_write_gets_its_answer_although_the_disk_is_full() {
         member.lead(1);
         member.consensus.soleVoter = true;
-        var headers = new Headers(IDENTITY, member.leadership, member.store::revision);
+        var headers =
+                new Headers(
+                        IDENTITY.clusterId(),
+                        IDENTITY.memberId(),
+                        member.leadership,
+                        member.store::revision);
         var writes = new RepeatableWrites(service, reads(), member.engine, headers);
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         txn.addSuccessBuilder().getRequestPutBuilder().setKey(key("a"));
@@ -93,7 +98,12 @@ final class KvServiceTest {
     }
 
     private KvService service() {
-        var headers = new Headers(IDENTITY, member.leadership, member.store::revision);
+        var headers =
+                new Headers(
+                        IDENTITY.clusterId(),
+                        IDENTITY.memberId(),
+                        member.leadership,
+                        member.store::revision);
         var memory = new MessageMemory(1 << 20, 7_000, 3_000, member.timer::nanoTime);
         var responses = new ResponseBuilder(memory, Caller.ofMember(Runnable::run));
         var alarms = new Alarms(member.alarms, member.proposals, Runnable::run, 1);

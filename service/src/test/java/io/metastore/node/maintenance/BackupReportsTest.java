@@ -12,6 +12,7 @@ import io.metastore.node.ReplicaFixture;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.PeerRequestSender;
+import io.metastore.node.membership.Placement;
 import io.metastore.peer.ReceivedReport;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +42,10 @@ final class BackupReportsTest {
                         .mapToObj(id -> Member.newBuilder().setID(id).setName("m" + id).build())
                         .toList();
         return new BackupReports(
-                new ClusterView(new Identity(9, self, "", List.of(), members), member.members),
+                new ClusterView(
+                        new Identity(9, self, "", List.of(), members),
+                        member.members,
+                        Placement.DEFAULT),
                 new PeerRequestSender(member.consensus),
                 () -> now.toNanos());
     }

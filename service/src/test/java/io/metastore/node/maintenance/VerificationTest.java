@@ -18,6 +18,7 @@ import io.metastore.node.TestEnvironment;
 import io.metastore.node.admission.Alarms;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.PeerRequestSender;
+import io.metastore.node.membership.Placement;
 import io.metastore.node.replication.Headers;
 import io.metastore.node.runtime.CorruptionGuard;
 import io.metastore.peer.HistoryHashResponse;
@@ -42,7 +43,11 @@ final class VerificationTest {
     private final HashService hashes =
             new HashService(
                     member.store.hasher(),
-                    new Headers(identity, member.leadership, member.store::revision),
+                    new Headers(
+                            identity.clusterId(),
+                            identity.memberId(),
+                            member.leadership,
+                            member.store::revision),
                     new CorruptionGuard(environment::failed),
                     environment.environment());
     private final Alarms alarms = new Alarms(member.alarms, member.proposals, Runnable::run, 1);
@@ -52,7 +57,7 @@ final class VerificationTest {
     }
 
     private Verification verification(boolean initially, long periodMillis) {
-        ClusterView cluster = new ClusterView(identity, member.members);
+        ClusterView cluster = new ClusterView(identity, member.members, Placement.DEFAULT);
         return new Verification(
                 new VerificationSettings(initially, false, periodMillis, PERIOD_MILLIS),
                 new PeerHashes(cluster, hashes, consensus, new PeerRequestSender(consensus), 100),

@@ -40,7 +40,10 @@ final class LeaderPlacementTest {
 
     private final ReplicaFixture fixture = new ReplicaFixture(1);
     private final ClusterView cluster =
-            new ClusterView(new Identity(9, 1, "m1", List.of(), MEMBERS), fixture.members);
+            new ClusterView(
+                    new Identity(9, 1, "m1", List.of(), MEMBERS),
+                    fixture.members,
+                    Placement.DEFAULT);
     private final PeerHealth health =
             new PeerHealth(
                     cluster,

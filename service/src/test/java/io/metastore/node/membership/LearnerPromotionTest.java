@@ -22,14 +22,17 @@ final class LearnerPromotionTest {
     private final FakeConsensus consensus = new FakeConsensus();
     private final PeerRequestSender requests = new PeerRequestSender(consensus);
     private final ClusterView cluster =
-            new ClusterView(new Identity(9, 1, "one", List.of(), List.of()), member.members);
+            new ClusterView(
+                    new Identity(9, 1, "one", List.of(), List.of()),
+                    member.members,
+                    Placement.DEFAULT);
     private final LearnerPromotion promotion =
             new LearnerPromotion(
                     new PromotionInquiry(
                             new PromotionCheck(
                                     cluster,
                                     member.leadership,
-                                    new ReconfigurationRules(true, 1, TIMEOUT_MILLIS),
+                                    new ReconfigurationRules(true, 1, TIMEOUT_MILLIS, false),
                                     consensus,
                                     requests),
                             member.leadership,

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The numbers are those that etcd 3.7.3 asks for with {@code --strict-reconfig-check}.
  */
 final class MemberChecksTest {
-    private static final ReconfigurationRules STRICT = new ReconfigurationRules(true, 1, 7000);
+    private static final ReconfigurationRules STRICT =
+            new ReconfigurationRules(true, 1, 7000, false);
     private static final long LEARNER = 8;
 
     private final ManualTimer timer = new ManualTimer();
@@ -151,6 +152,7 @@ final class MemberChecksTest {
                                                 .setIsLearner(id == LEARNER)
                                                 .build())
                         .toList();
-        return new ClusterView(new Identity(9, 1, "m1", List.of(), members), fixture.members);
+        return new ClusterView(
+                new Identity(9, 1, "m1", List.of(), members), fixture.members, Placement.DEFAULT);
     }
 }

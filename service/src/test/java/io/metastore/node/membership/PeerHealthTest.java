@@ -39,7 +39,9 @@ final class PeerHealthTest {
         PeerHealth health =
                 new PeerHealth(
                         new ClusterView(
-                                new Identity(9, 1, "one", List.of(), members), fixture.members),
+                                new Identity(9, 1, "one", List.of(), members),
+                                fixture.members,
+                                Placement.DEFAULT),
                         new PeerRequestSender(fixture.consensus),
                         fixture.consensus,
                         fixture.timer::nanoTime);
@@ -97,7 +99,10 @@ final class PeerHealthTest {
         List<Member> members =
                 List.of(Member.newBuilder().setID(1).build(), Member.newBuilder().setID(2).build());
         return new PeerHealth(
-                new ClusterView(new Identity(9, 1, "one", List.of(), members), fixture.members),
+                new ClusterView(
+                        new Identity(9, 1, "one", List.of(), members),
+                        fixture.members,
+                        Placement.DEFAULT),
                 new PeerRequestSender(fixture.consensus),
                 fixture.consensus,
                 fixture.timer::nanoTime);

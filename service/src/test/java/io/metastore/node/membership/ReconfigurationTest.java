@@ -27,7 +27,10 @@ final class ReconfigurationTest {
     private final FakeConsensus consensus = new FakeConsensus();
     private final Member self = Member.newBuilder().setID(1).setName("one").build();
     private final ClusterView cluster =
-            new ClusterView(new Identity(9, 1, "one", List.of(), List.of(self)), member.members);
+            new ClusterView(
+                    new Identity(9, 1, "one", List.of(), List.of(self)),
+                    member.members,
+                    Placement.DEFAULT);
     private final Reconfiguration reconfiguration =
             new Reconfiguration(
                     cluster,

@@ -57,7 +57,11 @@ final class StepAsideTest {
                 LongStream.rangeClosed(1, 3)
                         .mapToObj(id -> Member.newBuilder().setID(id).setName("m" + id).build())
                         .toList();
-        cluster = new ClusterView(new Identity(9, 1, "m1", List.of(), members), fixture.members);
+        cluster =
+                new ClusterView(
+                        new Identity(9, 1, "m1", List.of(), members),
+                        fixture.members,
+                        Placement.DEFAULT);
         cluster.becameCurrent();
         fixture.leadership.set(new Leader(1, 1, true));
         consensus.activity = () -> new Activity(leads, applied, disk, apply);
@@ -508,7 +512,7 @@ final class StepAsideTest {
         var controller =
                 new MembershipController(
                         cluster,
-                        new ReconfigurationRules(true, 1, 1000),
+                        new ReconfigurationRules(true, 1, 1000, false),
                         consensus,
                         new Leadership(timer::nanoTime, 6000),
                         environment.environment());

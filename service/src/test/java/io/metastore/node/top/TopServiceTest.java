@@ -20,6 +20,7 @@ import io.metastore.node.ReplicaFixture;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.PeerRequestSender;
+import io.metastore.node.membership.Placement;
 import io.metastore.node.traffic.Activity;
 import io.metastore.node.traffic.Client;
 import io.metastore.node.traffic.Traffic;
@@ -63,7 +64,10 @@ final class TopServiceTest {
                         .toList();
         return new TopService(
                 traffic,
-                new ClusterView(new Identity(9, self, "", List.of(), members), member.members),
+                new ClusterView(
+                        new Identity(9, self, "", List.of(), members),
+                        member.members,
+                        Placement.DEFAULT),
                 new PeerRequestSender(member.consensus),
                 () -> 3,
                 new TopService.Timers(member.timer.scheduler(), reserve.scheduler()));

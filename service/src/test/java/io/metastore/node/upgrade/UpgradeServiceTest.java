@@ -21,6 +21,7 @@ import io.metastore.member.Identity;
 import io.metastore.node.ReplicaFixture;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterView;
+import io.metastore.node.membership.Placement;
 import io.metastore.peer.ProgressResponse;
 import io.metastore.raft.SnapshotTransfer;
 import java.util.HashMap;
@@ -66,7 +67,7 @@ final class UpgradeServiceTest {
         var identity = new Identity(9, 1, "one", List.of(), MEMBERS, false, initialLevel);
         return new UpgradeService(
                 identity,
-                new ClusterView(identity, member.members),
+                new ClusterView(identity, member.members, Placement.DEFAULT),
                 member.stores.level(),
                 member.consensus,
                 member.proposals);
