@@ -90,12 +90,8 @@ record Loads(Arguments flags, ToolContext context) {
         long run = ThreadLocalRandom.current().nextLong();
         return connected -> {
             int wanted = streams == 0 ? connected.connections().size() : streams;
-            return new WatchLoad(
-                    connected,
-                    keys,
-                    values,
-                    new WatchLoad.Watching(watchers, Math.min(wanted, watchers)),
-                    run);
+            var watching = new WatchLoad.Watching(watchers, Math.min(wanted, watchers));
+            return new WatchLoad(connected, keys, values, watching, run);
         };
     }
 

@@ -166,7 +166,8 @@ public record Flag(
                 };
         if (!problem.isEmpty()) {
             String shown = letter == ' ' ? "--" + name : "-" + letter + ", --" + name;
-            throw new CommandFailure("invalid argument \"%s\" for \"%s\" flag: %s".formatted(value, shown, problem));
+            throw new CommandFailure(
+                    "invalid argument \"%s\" for \"%s\" flag: %s".formatted(value, shown, problem));
         }
     }
 

@@ -160,8 +160,7 @@ final class NodeConfigRules {
     private static SettingException notInCluster(NodeConfig node, String name) {
         return new SettingException(
                 ("initial-cluster: couldn't find local name \"%s\""
-                                + " in the initial cluster "
-                                + "configuration; it must contain %s=%s")
+                                + " in the initial cluster configuration; it must contain %s=%s")
                         .formatted(name, name, node.urls().advertisePeer().get(0)));
     }
 

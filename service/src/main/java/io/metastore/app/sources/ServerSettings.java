@@ -49,12 +49,8 @@ public record ServerSettings(
     /** The same settings, and how to read them again. */
     ServerSettings from(
             @Nullable Path configFile, @Nullable Path overrideFile, SettingsFiles.Reader reader) {
-        return new ServerSettings(
-                node,
-                origins,
-                properties,
-                warnings,
-                new SettingsFiles(configFile, overrideFile, reader, warnings));
+        var files = new SettingsFiles(configFile, overrideFile, reader, warnings);
+        return new ServerSettings(node, origins, properties, warnings, files);
     }
 
     private static List<String> withUnserved(

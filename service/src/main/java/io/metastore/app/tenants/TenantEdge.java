@@ -1,6 +1,7 @@
 package io.metastore.app.tenants;
 
 import com.google.common.base.Suppliers;
+import io.grpc.ServerServiceDefinition;
 import io.metastore.connection.ClientConnections;
 import io.metastore.connection.ClientPipeline;
 import io.metastore.connection.TenantConnections;
@@ -15,6 +16,7 @@ import io.metastore.node.access.Callers;
 import io.metastore.rest.RestRoutes;
 import io.metastore.rest.routing.RestHandler;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -61,24 +63,11 @@ public final class TenantEdge {
                                         : new CertificateUsers(
                                                 tenant.record().getAuthoritiesCount() > 0));
         tenant.standby().status().onStandby(rules::demoted);
-        grpc =
-                Suppliers.memoize(
-                        () ->
-                                cluster.grpc()
-                                        .route(
-                                                cluster.grpc()
-                                                        .ofTenant(
-                                                                tenant, callers, rules, entered)));
+        Supplier<List<ServerServiceDefinition>> methods =
+                () -> cluster.grpc().ofTenant(tenant, callers, rules, entered);
+        grpc = Suppliers.memoize(() -> cluster.grpc().route(methods.get()));
         gateway =
-                Suppliers.memoize(
-                        () ->
-                                cluster.gateway()
-                                        .with(
-                                                new GatewayMethods(
-                                                        cluster.grpc()
-                                                                .ofTenant(
-                                                                        tenant, callers, rules,
-                                                                        entered))));
+                Suppliers.memoize(() -> cluster.gateway().with(new GatewayMethods(methods.get())));
         paths = Suppliers.memoize(() -> cluster.rest().ofTenant(tenant, callers, entered).paths());
         root = Suppliers.memoize(() -> cluster.rest().ofTenant(tenant, callers, entered).root());
     }

@@ -151,81 +151,54 @@ public final class AuthService {
 
     /** Before the first user exists, nobody could sign in, so there must be a root user. */
     public CompletionStage<AuthEnableResponse> enable(AuthEnableRequest request, Caller caller) {
-        return change(
-                request,
-                Command.newBuilder().setAuthEnable(request),
-                AuthEnableResponse.class,
-                caller);
+        var command = Command.newBuilder().setAuthEnable(request);
+        return change(request, command, AuthEnableResponse.class, caller);
     }
 
     public CompletionStage<AuthDisableResponse> disable(AuthDisableRequest request, Caller caller) {
-        return change(
-                request,
-                Command.newBuilder().setAuthDisable(request),
-                AuthDisableResponse.class,
-                caller);
+        var command = Command.newBuilder().setAuthDisable(request);
+        return change(request, command, AuthDisableResponse.class, caller);
     }
 
     public CompletionStage<AuthUserDeleteResponse> userDelete(
             AuthUserDeleteRequest request, Caller caller) {
-        return change(
-                request,
-                Command.newBuilder().setAuthUserDelete(request),
-                AuthUserDeleteResponse.class,
-                caller);
+        var command = Command.newBuilder().setAuthUserDelete(request);
+        return change(request, command, AuthUserDeleteResponse.class, caller);
     }
 
     public CompletionStage<AuthUserGrantRoleResponse> userGrantRole(
             AuthUserGrantRoleRequest request, Caller caller) {
-        return change(
-                request,
-                Command.newBuilder().setAuthUserGrantRole(request),
-                AuthUserGrantRoleResponse.class,
-                caller);
+        var command = Command.newBuilder().setAuthUserGrantRole(request);
+        return change(request, command, AuthUserGrantRoleResponse.class, caller);
     }
 
     public CompletionStage<AuthUserRevokeRoleResponse> userRevokeRole(
             AuthUserRevokeRoleRequest request, Caller caller) {
-        return change(
-                request,
-                Command.newBuilder().setAuthUserRevokeRole(request),
-                AuthUserRevokeRoleResponse.class,
-                caller);
+        var command = Command.newBuilder().setAuthUserRevokeRole(request);
+        return change(request, command, AuthUserRevokeRoleResponse.class, caller);
     }
 
     public CompletionStage<AuthRoleAddResponse> roleAdd(AuthRoleAddRequest request, Caller caller) {
-        return change(
-                request,
-                Command.newBuilder().setAuthRoleAdd(request),
-                AuthRoleAddResponse.class,
-                caller);
+        var command = Command.newBuilder().setAuthRoleAdd(request);
+        return change(request, command, AuthRoleAddResponse.class, caller);
     }
 
     public CompletionStage<AuthRoleDeleteResponse> roleDelete(
             AuthRoleDeleteRequest request, Caller caller) {
-        return change(
-                request,
-                Command.newBuilder().setAuthRoleDelete(request),
-                AuthRoleDeleteResponse.class,
-                caller);
+        var command = Command.newBuilder().setAuthRoleDelete(request);
+        return change(request, command, AuthRoleDeleteResponse.class, caller);
     }
 
     public CompletionStage<AuthRoleGrantPermissionResponse> roleGrantPermission(
             AuthRoleGrantPermissionRequest request, Caller caller) {
-        return change(
-                request,
-                Command.newBuilder().setAuthRoleGrantPermission(request),
-                AuthRoleGrantPermissionResponse.class,
-                caller);
+        var command = Command.newBuilder().setAuthRoleGrantPermission(request);
+        return change(request, command, AuthRoleGrantPermissionResponse.class, caller);
     }
 
     public CompletionStage<AuthRoleRevokePermissionResponse> roleRevokePermission(
             AuthRoleRevokePermissionRequest request, Caller caller) {
-        return change(
-                request,
-                Command.newBuilder().setAuthRoleRevokePermission(request),
-                AuthRoleRevokePermissionResponse.class,
-                caller);
+        var command = Command.newBuilder().setAuthRoleRevokePermission(request);
+        return change(request, command, AuthRoleRevokePermissionResponse.class, caller);
     }
 
     /** The password leaves this member only as a hash. */

@@ -37,10 +37,8 @@ record MemberListChanges(
                         .setLearnersMax(checks.learnersMax())
                         .build();
         checks.addition(request.getIsLearner());
-        return propose(
-                Command.newBuilder().setMemberAddition(addition),
-                MemberAddResponse.class,
-                executor);
+        var command = Command.newBuilder().setMemberAddition(addition);
+        return propose(command, MemberAddResponse.class, executor);
     }
 
     /** Completes, on any thread, when the member has left the Raft configuration. */

@@ -57,58 +57,39 @@ public final class PeerRequestSender {
     }
 
     public CompletionStage<ProgressResponse> progress(long memberId) {
-        return send(
-                memberId,
-                PeerRequest.newBuilder().setProgress(ProgressRequest.getDefaultInstance()),
-                ProgressResponse.parser(),
-                RESPONSE_MILLIS_MAX);
+        var request = PeerRequest.newBuilder().setProgress(ProgressRequest.getDefaultInstance());
+        return send(memberId, request, ProgressResponse.parser(), RESPONSE_MILLIS_MAX);
     }
 
     CompletionStage<TimelineResponse> timeline(long memberId) {
-        return send(
-                memberId,
-                PeerRequest.newBuilder().setTimeline(TimelineRequest.getDefaultInstance()),
-                TimelineResponse.parser(),
-                RESPONSE_MILLIS_MAX);
+        var request = PeerRequest.newBuilder().setTimeline(TimelineRequest.getDefaultInstance());
+        return send(memberId, request, TimelineResponse.parser(), RESPONSE_MILLIS_MAX);
     }
 
     /** Asks what the agents of continuous backups have told a member. */
     public CompletionStage<BackupsResponse> backups(long memberId) {
-        return send(
-                memberId,
-                PeerRequest.newBuilder().setBackups(BackupsRequest.getDefaultInstance()),
-                BackupsResponse.parser(),
-                RESPONSE_MILLIS_MAX);
+        var request = PeerRequest.newBuilder().setBackups(BackupsRequest.getDefaultInstance());
+        return send(memberId, request, BackupsResponse.parser(), RESPONSE_MILLIS_MAX);
     }
 
     public CompletionStage<TenantLoadsResponse> tenantLoads(long memberId) {
-        return send(
-                memberId,
-                PeerRequest.newBuilder().setTenantLoads(TenantLoadsRequest.getDefaultInstance()),
-                TenantLoadsResponse.parser(),
-                RESPONSE_MILLIS_MAX);
+        var request =
+                PeerRequest.newBuilder().setTenantLoads(TenantLoadsRequest.getDefaultInstance());
+        return send(memberId, request, TenantLoadsResponse.parser(), RESPONSE_MILLIS_MAX);
     }
 
     /** Asks the leader which part a member has in the Raft configuration. */
     CompletionStage<RaftMembershipResponse> raftMembership(long leaderId, long memberId) {
-        return send(
-                leaderId,
-                PeerRequest.newBuilder()
-                        .setRaftMembership(
-                                RaftMembershipRequest.newBuilder().setMemberId(memberId)),
-                RaftMembershipResponse.parser(),
-                RESPONSE_MILLIS_MAX);
+        var member = RaftMembershipRequest.newBuilder().setMemberId(memberId);
+        var request = PeerRequest.newBuilder().setRaftMembership(member);
+        return send(leaderId, request, RaftMembershipResponse.parser(), RESPONSE_MILLIS_MAX);
     }
 
     /** Asks the leader whether a learner may vote; the leader has to ask the learner first. */
     CompletionStage<PromotionCheckResponse> promotionCheck(long leaderId, long learnerId) {
-        return send(
-                leaderId,
-                PeerRequest.newBuilder()
-                        .setPromotionCheck(
-                                PromotionCheckRequest.newBuilder().setMemberId(learnerId)),
-                PromotionCheckResponse.parser(),
-                2 * RESPONSE_MILLIS_MAX);
+        var check = PromotionCheckRequest.newBuilder().setMemberId(learnerId);
+        var request = PeerRequest.newBuilder().setPromotionCheck(check);
+        return send(leaderId, request, PromotionCheckResponse.parser(), 2 * RESPONSE_MILLIS_MAX);
     }
 
     /**
@@ -118,11 +99,8 @@ public final class PeerRequestSender {
      */
     public CompletionStage<HistoryHashResponse> historyHash(
             long memberId, HistoryHashRequest request, long timeoutMillis) {
-        return send(
-                memberId,
-                PeerRequest.newBuilder().setHistoryHash(request),
-                HistoryHashResponse.parser(),
-                timeoutMillis);
+        var peerRequest = PeerRequest.newBuilder().setHistoryHash(request);
+        return send(memberId, peerRequest, HistoryHashResponse.parser(), timeoutMillis);
     }
 
     /**
@@ -131,52 +109,36 @@ public final class PeerRequestSender {
      * @param timeoutMillis time that the member has for it
      */
     public CompletionStage<RequestOutcome> defragment(long memberId, long timeoutMillis) {
-        return send(
-                memberId,
-                PeerRequest.newBuilder()
-                        .setDefragmentation(DefragmentationRequest.getDefaultInstance()),
-                RequestOutcome.parser(),
-                timeoutMillis);
+        var defragmentation = DefragmentationRequest.getDefaultInstance();
+        var request = PeerRequest.newBuilder().setDefragmentation(defragmentation);
+        return send(memberId, request, RequestOutcome.parser(), timeoutMillis);
     }
 
     /** Lets the leader hand over to another member. */
     public CompletionStage<RequestOutcome> transferLeadership(
             long leaderId, long targetId, long timeoutMillis) {
-        return send(
-                leaderId,
-                PeerRequest.newBuilder()
-                        .setLeadershipTransfer(
-                                LeadershipTransferRequest.newBuilder().setTargetId(targetId)),
-                RequestOutcome.parser(),
-                timeoutMillis);
+        var transfer = LeadershipTransferRequest.newBuilder().setTargetId(targetId);
+        var request = PeerRequest.newBuilder().setLeadershipTransfer(transfer);
+        return send(leaderId, request, RequestOutcome.parser(), timeoutMillis);
     }
 
     /** Tells a member that a client has made it the leader of a term. */
     CompletionStage<RequestOutcome> holdLeadership(long leaderId, long term) {
-        return send(
-                leaderId,
-                PeerRequest.newBuilder()
-                        .setLeaderHold(LeaderHoldRequest.newBuilder().setTerm(term)),
-                RequestOutcome.parser(),
-                RESPONSE_MILLIS_MAX);
+        var hold = LeaderHoldRequest.newBuilder().setTerm(term);
+        var request = PeerRequest.newBuilder().setLeaderHold(hold);
+        return send(leaderId, request, RequestOutcome.parser(), RESPONSE_MILLIS_MAX);
     }
 
     /** Asks the leader to replace this member. */
     public CompletionStage<RepairResponse> repair(long leaderId, RepairRequest request) {
-        return send(
-                leaderId,
-                PeerRequest.newBuilder().setRepair(request),
-                RepairResponse.parser(),
-                REPAIR_MILLIS_MAX);
+        var peerRequest = PeerRequest.newBuilder().setRepair(request);
+        return send(leaderId, peerRequest, RepairResponse.parser(), REPAIR_MILLIS_MAX);
     }
 
     /** Lets a member count its traffic for the interval of the request. */
     public CompletionStage<TopResponse> top(long memberId, TopRequest request, long timeoutMillis) {
-        return send(
-                memberId,
-                PeerRequest.newBuilder().setTop(request),
-                TopResponse.parser(),
-                timeoutMillis);
+        var peerRequest = PeerRequest.newBuilder().setTop(request);
+        return send(memberId, peerRequest, TopResponse.parser(), timeoutMillis);
     }
 
     /** Whether a request failed because the program of the member is too old for it. */

@@ -52,10 +52,8 @@ final class KeyReplies {
         boolean asJson = other.equals(accepted) != json;
         boolean base64 =
                 call.parameters().choice("encoding", List.of("text", "base64")).equals("base64");
-        return new KeyReplies(
-                asJson,
-                new EntryJson(base64 ? BytesFormat.BASE64 : BytesFormat.TEXT, true),
-                call.parameters().flag("kubernetes"));
+        var entryJson = new EntryJson(base64 ? BytesFormat.BASE64 : BytesFormat.TEXT, true);
+        return new KeyReplies(asJson, entryJson, call.parameters().flag("kubernetes"));
     }
 
     Reply get(Call call, KeyAnswer answer) {

@@ -3,7 +3,6 @@ package io.metastore.cli.etcdctl.browse;
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.Compare;
 import io.metastore.api.etcdserverpb.Compare.CompareTarget;
-import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RequestOp;
@@ -42,15 +41,9 @@ public final class EditCommand {
 
     private static int run(Invocation call) {
         ByteString key = Numbers.bytes(call.word("edit needs one key"));
+        var found = call.kv().range(RangeRequest.newBuilder().setKey(key).build());
         KeyValue current =
-                call
-                        .client()
-                        .stub(KVGrpc::newBlockingStub)
-                        .range(RangeRequest.newBuilder().setKey(key).build())
-                        .getKvsList()
-                        .stream()
-                        .findFirst()
-                        .orElse(KeyValue.getDefaultInstance());
+                found.getKvsCount() == 0 ? KeyValue.getDefaultInstance() : found.getKvs(0);
         try {
             Path file = Files.createTempFile("metastore-edit-", ".txt");
             try {

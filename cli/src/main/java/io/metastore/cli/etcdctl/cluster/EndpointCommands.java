@@ -117,8 +117,8 @@ Further columns show a snapshot that is being sent, priorities for the lead othe
             } catch (StatusRuntimeException e) {
                 code = ExitCodes.ERROR;
                 call.note(
-                                "Failed to get the %s of endpoint %s (%s)"
-                                        .formatted(what, endpoint, RpcErrors.message(e)));
+                        "Failed to get the %s of endpoint %s (%s)"
+                                .formatted(what, endpoint, RpcErrors.message(e)));
             }
         }
         call.print(new EndpointAnswer<>(reports, layout));

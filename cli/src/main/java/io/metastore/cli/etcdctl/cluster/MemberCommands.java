@@ -120,8 +120,7 @@ public final class MemberCommands {
         if (call.isTool()) {
             return call.arguments().word(0, MemberId::parse).value();
         }
-        String word =
-                call.word("member ID is not provided");
+        String word = call.word("member ID is not provided");
         try {
             return Numbers.hexadecimal(word, "ParseUint");
         } catch (IllegalArgumentException wrong) {

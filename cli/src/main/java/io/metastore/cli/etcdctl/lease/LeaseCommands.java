@@ -61,15 +61,11 @@ public final class LeaseCommands {
 
     /** A lease that fails does not keep the others from their turn. */
     private static int revoke(Invocation call) {
-        List<Long> ids =
-                call
-                        .arguments()
-                        .words(
-                                count -> count == 1 || (count > 1 && !call.isEtcdctl()),
-                                "lease revoke command needs 1 argument")
-                        .stream()
-                        .map(Numbers::lease)
-                        .toList();
+        List<String> words =
+                call.words(
+                        count -> count == 1 || (count > 1 && !call.isEtcdctl()),
+                        "lease revoke command needs 1 argument");
+        List<Long> ids = words.stream().map(Numbers::lease).toList();
         int code = ExitCodes.OK;
         for (long id : ids) {
             try {

@@ -37,8 +37,7 @@ public final class ElectCommand {
         List<String> words =
                 call.words(
                         count -> count == 1 || count == 2,
-                        "elect takes one election name argument and an optional proposal"
-                                + " argument");
+                        "elect takes one election name argument and an optional proposal argument");
         boolean listens = call.arguments().isOn("listen");
         if (words.size() == 1 && !listens) {
             throw CommandFailure.arguments("no proposal argument but -l not set");
