@@ -132,9 +132,10 @@ public final class StartDirectory {
     private void refuseWrongLevel() {
         for (Path part = data; part.getParent() != null; part = part.getParent()) {
             if ((part.equals(data) || part.endsWith(MEMBER)) && isMember(part)) {
+                String parent = ShellWord.quote(part.getParent().toString());
                 throw new DataDirectoryException(
                         "%s is a part of a data directory. Use --data-dir %s"
-                                .formatted(data, ShellWord.quote(part.getParent().toString())));
+                                .formatted(data, parent));
             }
         }
         List<String> below =
@@ -142,12 +143,10 @@ public final class StartDirectory {
                         .filter(name -> isMember(data.resolve(name).resolve(MEMBER)))
                         .toList();
         if (!below.isEmpty()) {
+            String first = ShellWord.quote(data.resolve(below.get(0)).toString());
             throw new DataDirectoryException(
                     "%s is not a data directory, but contains some: %s. Use --data-dir %s"
-                            .formatted(
-                                    data,
-                                    names(below),
-                                    ShellWord.quote(data.resolve(below.get(0)).toString())));
+                            .formatted(data, names(below), first));
         }
     }
 

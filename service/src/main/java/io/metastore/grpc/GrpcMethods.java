@@ -82,13 +82,9 @@ public final class GrpcMethods {
                         .toList();
         Map<String, ServerMethodDefinition<?, ?>> own = new HashMap<>();
         for (BindableService service : services(new Calls(callers), tenant)) {
-            ServerInterceptors.intercept(service, passed)
-                    .getMethods()
-                    .forEach(
-                            method ->
-                                    own.put(
-                                            method.getMethodDescriptor().getFullMethodName(),
-                                            method));
+            for (var method : ServerInterceptors.intercept(service, passed).getMethods()) {
+                own.put(method.getMethodDescriptor().getFullMethodName(), method);
+            }
         }
         List<ServerServiceDefinition> all = new ArrayList<>();
         for (ServerServiceDefinition service : ofCluster) {

@@ -101,20 +101,15 @@ final class Dialer {
         Bootstrap bootstrap = new Bootstrap().group(thread).channel(NioSocketChannel.class);
         SocketSetup.set(SocketSetup.options(), bootstrap::option);
         bootstrap.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, settings.connectMillis());
-        ChannelFuture connecting =
-                bootstrap
-                        .handler(
-                                new ChannelInitializer<Channel>() {
-                                    @Override
-                                    protected void initChannel(Channel channel) {
-                                        SocketSetup.apply(
-                                                channel,
-                                                tls(to),
-                                                new OutgoingHandshake(
-                                                        link, receiverId, settings, opened));
-                                    }
-                                })
-                        .connect(resolved);
+        bootstrap.handler(
+                new ChannelInitializer<Channel>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        var handshake = new OutgoingHandshake(link, receiverId, settings, opened);
+                        SocketSetup.apply(channel, tls(to), handshake);
+                    }
+                });
+        ChannelFuture connecting = bootstrap.connect(resolved);
         connecting.addListener(
                 done -> {
                     if (!done.isSuccess()) {

@@ -38,6 +38,7 @@ import io.metastore.rest.reference.RootDocument;
 import io.metastore.rest.resource.ResourceRoutes;
 import io.metastore.rest.resource.Resources;
 import io.metastore.rest.routing.BrowserRules;
+import io.metastore.rest.routing.Endpoint;
 import io.metastore.rest.routing.RequestObserver;
 import io.metastore.rest.routing.RestHandler;
 import io.metastore.rest.routing.RestHandler.Scope;
@@ -309,21 +310,12 @@ public final class RestRoutes {
     }
 
     private static List<Route> collection(String path, KeyEndpoints keys, ListEndpoints lists) {
+        Endpoint get = call -> KeyParameters.hasKey(call) ? keys.get(call) : lists.get(call);
+        Endpoint delete =
+                call -> KeyParameters.hasKey(call) ? keys.delete(call) : lists.delete(call);
         return List.of(
-                Route.get(
-                                path,
-                                call ->
-                                        KeyParameters.hasKey(call)
-                                                ? keys.get(call)
-                                                : lists.get(call))
-                        .taking(KeyParameters.READ_ANY),
+                Route.get(path, get).taking(KeyParameters.READ_ANY),
                 Route.put(path, keys::put).taking(KeyParameters.PUT),
-                Route.delete(
-                                path,
-                                call ->
-                                        KeyParameters.hasKey(call)
-                                                ? keys.delete(call)
-                                                : lists.delete(call))
-                        .taking(KeyParameters.DELETE_ANY));
+                Route.delete(path, delete).taking(KeyParameters.DELETE_ANY));
     }
 }

@@ -66,18 +66,12 @@ record Loads(Arguments flags, ToolContext context) {
         Values values = values(0);
         int percent = (int) flags.number("reads", 0, MixedLoad.PERCENT);
         var reading = new RangeLoad.Reading(1, 0, flags.isOn("serializable"));
-        return connected ->
-                new MixedLoad(
-                        connected,
-                        percent,
-                        new RangeLoad(
-                                connected,
-                                keys,
-                                order,
-                                reading,
-                                new KeyPreloader(
-                                        connected, keys, values, context.progress("keys"))),
-                        new PutLoad(connected, keys, order, values));
+        return connected -> {
+            var preloader = new KeyPreloader(connected, keys, values, context.progress("keys"));
+            var reads = new RangeLoad(connected, keys, order, reading, preloader);
+            var writes = new PutLoad(connected, keys, order, values);
+            return new MixedLoad(connected, percent, reads, writes);
+        };
     }
 
     Plan watch() {

@@ -109,13 +109,10 @@ public final class ToolRunner {
 
     /** The error for a name that is none of these commands. */
     public static String unknown(String name, List<String> commands) {
+        var longer = commands.stream().filter(command -> command.startsWith(name)).findFirst();
         String meant =
                 NearestName.of(name, commands)
-                        .or(
-                                () ->
-                                        commands.stream()
-                                                .filter(command -> command.startsWith(name))
-                                                .findFirst())
+                        .or(() -> longer)
                         .map("; did you mean %s?"::formatted)
                         .orElse("");
         return "unknown command \"%s\"%s".formatted(name, meant);

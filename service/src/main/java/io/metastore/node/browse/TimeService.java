@@ -43,19 +43,15 @@ public final class TimeService {
 
     public CompletionStage<RevisionAtResponse> revisionAt(
             RevisionAtRequest request, Caller caller) {
-        return read(
-                request,
-                request.getSerializable(),
-                caller,
-                times ->
-                        level.isAtLeast(Level.TIMES)
-                                ? times.revisionAt(
-                                        request.getUnixSeconds(), wallMillis.getAsLong() / 1000)
-                                : RevisionAtResponse.newBuilder()
-                                        .setObstacle(
-                                                "revisions have no time until \"metastore upgrade"
-                                                        + " finish\" has been run")
-                                        .build());
+        return read(request, request.getSerializable(), caller, times -> at(request, times));
+    }
+
+    private RevisionAtResponse at(RevisionAtRequest request, TimeReader times) {
+        if (level.isAtLeast(Level.TIMES)) {
+            return times.revisionAt(request.getUnixSeconds(), wallMillis.getAsLong() / 1000);
+        }
+        String obstacle = "revisions have no time until \"metastore upgrade finish\" has been run";
+        return RevisionAtResponse.newBuilder().setObstacle(obstacle).build();
     }
 
     public CompletionStage<RevisionTimesResponse> timesOf(

@@ -2,6 +2,7 @@ package io.metastore.node.lock;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
+import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.v3lockpb.LockRequest;
 import io.metastore.api.v3lockpb.LockResponse;
 import io.metastore.api.v3lockpb.UnlockRequest;
@@ -38,24 +39,19 @@ public final class LockService {
                         request.getLease(),
                         null,
                         EtcdError.MUTEX_SESSION_EXPIRED);
-        return new Waiter<>(
-                        environment,
-                        caller,
-                        wish,
-                        (place, header) ->
-                                LockResponse.newBuilder()
-                                        .setHeader(header)
-                                        .setKey(place.key())
-                                        .build())
-                .start();
+        return new Waiter<>(environment, caller, wish, LockService::owned).start();
+    }
+
+    private static LockResponse owned(Place place, ResponseHeader header) {
+        return LockResponse.newBuilder().setHeader(header).setKey(place.key()).build();
     }
 
     /** Deletes the key of a lock, so that the next request in the queue owns it. */
     public CompletionStage<UnlockResponse> unlock(UnlockRequest request, Caller caller) {
+        var deletion = DeleteRangeRequest.newBuilder().setKey(request.getKey()).build();
         return environment
                 .kv()
-                .deleteRange(
-                        DeleteRangeRequest.newBuilder().setKey(request.getKey()).build(), caller)
+                .deleteRange(deletion, caller)
                 .thenApply(
                         response ->
                                 UnlockResponse.newBuilder()

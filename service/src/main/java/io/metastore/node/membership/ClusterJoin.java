@@ -130,15 +130,13 @@ public final class ClusterJoin {
                 peerUrls.values().stream()
                         .map(HashSet::new)
                         .collect(Collectors.toUnmodifiableSet());
-        return members.stream()
-                .filter(member -> !told.contains(new HashSet<>(member.getPeerURLsList())))
-                .findFirst()
-                .map(
-                        member ->
-                                "%sPeerURLs: no match found for existing member (%x, %s)"
-                                        .formatted(
-                                                prefix, member.getID(), member.getPeerURLsList()))
-                .orElse("");
+        for (Member member : members) {
+            if (!told.contains(new HashSet<>(member.getPeerURLsList()))) {
+                return "%sPeerURLs: no match found for existing member (%x, %s)"
+                        .formatted(prefix, member.getID(), member.getPeerURLsList());
+            }
+        }
+        return "";
     }
 
     private Identity identity(ClusterResponse cluster) {

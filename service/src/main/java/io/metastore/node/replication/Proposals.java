@@ -148,11 +148,6 @@ public final class Proposals implements Proposer {
         }
     }
 
-    /** Commands given up without a response. */
-    public long failed() {
-        return failed.sum();
-    }
-
     @Override
     public void failed(Command own, Throwable failure) {
         ownFailures.log(own, failure);

@@ -46,16 +46,12 @@ record WaitingRead(KeyOperations keys, WatchHub hub) {
         // been deleted after the revision that the client knows.
         long after = call.parameters().number("after", 0);
         long from = 1 + (seen.entry() == null ? after : Math.max(after, seen.revision()));
+        var unchanged = new KeyAnswer(Outcome.UNCHANGED, seen.revision(), seen.entry(), null);
         return ChangeWait.from(hub, call, key, from, waitSeconds * 1_000)
                 .thenCompose(
                         changed ->
                                 changed
                                         ? keys.get(key, ReadPoint.PRESENT, call.caller())
-                                        : CompletableFuture.completedFuture(
-                                                new KeyAnswer(
-                                                        Outcome.UNCHANGED,
-                                                        seen.revision(),
-                                                        seen.entry(),
-                                                        null)));
+                                        : CompletableFuture.completedFuture(unchanged));
     }
 }

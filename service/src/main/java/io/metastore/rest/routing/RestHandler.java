@@ -110,19 +110,17 @@ public final class RestHandler implements Handler<RoutingContext> {
         observe(exchange, match.route());
         Parameters parameters =
                 Parameters.parse(exchange.target().query(), match.route().parameters());
+        Function<Caller, Call> call =
+                caller ->
+                        new Call(
+                                exchange,
+                                match.variable(),
+                                parameters,
+                                caller,
+                                scope.tenant(),
+                                member.bodyBytesMax());
         return caller(exchange, match.route(), scope.callers())
-                .thenCompose(
-                        caller ->
-                                match.route()
-                                        .endpoint()
-                                        .answer(
-                                                new Call(
-                                                        exchange,
-                                                        match.variable(),
-                                                        parameters,
-                                                        caller,
-                                                        scope.tenant(),
-                                                        member.bodyBytesMax())));
+                .thenCompose(caller -> match.route().endpoint().answer(call.apply(caller)));
     }
 
     private void observe(Exchange exchange, Route route) {
@@ -130,19 +128,14 @@ public final class RestHandler implements Handler<RoutingContext> {
         HttpServerResponse response = exchange.request().response();
         observers.forEach(observer -> observer.began(exchange, route));
         // Handlers on the response itself would be replaced by those of Quarkus REST.
-        exchange.routing()
-                .addHeadersEndHandler(
-                        written -> {
-                            long tookNanos = System.nanoTime() - startNanos;
-                            observers.forEach(
-                                    observer -> observer.answered(exchange, route, tookNanos));
-                        });
-        exchange.routing()
-                .addEndHandler(
-                        ended ->
-                                observers.forEach(
-                                        observer ->
-                                                observer.ended(route, response.getStatusCode())));
+        var routing = exchange.routing();
+        routing.addHeadersEndHandler(
+                written -> {
+                    long tookNanos = System.nanoTime() - startNanos;
+                    observers.forEach(observer -> observer.answered(exchange, route, tookNanos));
+                });
+        routing.addEndHandler(
+                ended -> observers.forEach(each -> each.ended(route, response.getStatusCode())));
     }
 
     private static Reply options(String allowed) {

@@ -90,11 +90,8 @@ public final class WatchLoad implements Workload {
         SplittableRandom random = context.random(number);
         return attempt -> {
             long key = order.next(random);
-            var put =
-                    PutRequest.newBuilder()
-                            .setKey(keys.key(key))
-                            .setValue(values.next(random, run, attempt.dueNanos()))
-                            .build();
+            var value = values.next(random, run, attempt.dueNanos());
+            var put = PutRequest.newBuilder().setKey(keys.key(key)).setValue(value).build();
             kv.put(
                     put,
                     new UnaryAnswer<>(

@@ -81,12 +81,8 @@ public final class IndexCommands {
         if (index.getField().isEmpty()) {
             throw new CommandFailure("index add needs --field, such as --field spec.nodeName");
         }
-        IndexResponse added =
-                send(
-                        call,
-                        admin ->
-                                admin.addIndex(
-                                        AddIndexRequest.newBuilder().setIndex(index).build()));
+        var request = AddIndexRequest.newBuilder().setIndex(index).build();
+        IndexResponse added = send(call, admin -> admin.addIndex(request));
         call.print(
                 new Changed(
                         added, "Added the index %s. metastore index list shows when it is ready."));

@@ -65,14 +65,9 @@ record CheckKeys(Invocation call, KeyRange range) {
             return;
         }
         call.terminal().print("Compacting with revision " + revision + "\n");
-        var unused =
-                call.client()
-                        .patientStub(KVGrpc::newBlockingStub)
-                        .compact(
-                                CompactionRequest.newBuilder()
-                                        .setRevision(revision)
-                                        .setPhysical(true)
-                                        .build());
+        var compaction = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true);
+        var kv = call.client().patientStub(KVGrpc::newBlockingStub);
+        var unused = kv.compact(compaction.build());
         call.terminal().print("Compacted with revision " + revision + "\n");
     }
 }

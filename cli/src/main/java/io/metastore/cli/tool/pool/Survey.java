@@ -78,22 +78,16 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
 
     /** Names a copy that no move needs any more; empty if there is none. */
     public static String remainder(List<Claim> claims) {
-        return claims.stream()
-                .skip(1)
-                .filter(
-                        claim ->
-                                claim.is(TenantPlace.COPYING, TenantPlace.ARRIVING)
-                                        && !claim.isPrimary()
-                                        && claims.get(0).is(TenantPlace.HERE))
-                .map(
-                        claim ->
-                                "the cluster %s has a copy of %s from a move that was undone. Remove it with metastore tenant move %s --abort"
-                                        .formatted(
-                                                claim.cluster(),
-                                                claim.tenant().getName(),
-                                                claim.tenant().getName()))
-                .findFirst()
-                .orElse("");
+        for (Claim claim : claims.stream().skip(1).toList()) {
+            if (claim.is(TenantPlace.COPYING, TenantPlace.ARRIVING)
+                    && !claim.isPrimary()
+                    && claims.get(0).is(TenantPlace.HERE)) {
+                String name = claim.tenant().getName();
+                return "the cluster %s has a copy of %s from a move that was undone. Remove it with metastore tenant move %s --abort"
+                        .formatted(claim.cluster(), name, name);
+            }
+        }
+        return "";
     }
 
     /** The cluster that has the data of a tenant. */
@@ -105,16 +99,16 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
         return claims.stream()
                 .filter(Claim::hasTheData)
                 .min(Comparator.comparing(claim -> !claim.isPrimary()))
-                .orElseThrow(
-                        () ->
-                                new ToolFailure(
-                                        failures.isEmpty()
-                                                ? "no cluster of the pool has the tenant %s; see metastore tenant list --pool"
-                                                        .formatted(name)
-                                                : "none of the clusters that respond has the tenant %s, and %s"
-                                                        .formatted(
-                                                                name,
-                                                                String.join("; ", silences()))));
+                .orElseThrow(() -> missing(name));
+    }
+
+    private ToolFailure missing(String name) {
+        return new ToolFailure(
+                failures.isEmpty()
+                        ? "no cluster of the pool has the tenant %s; see metastore tenant list --pool"
+                                .formatted(name)
+                        : "none of the clusters that respond has the tenant %s, and %s"
+                                .formatted(name, String.join("; ", silences())));
     }
 
     /** A sentence for each cluster that has not responded. */
