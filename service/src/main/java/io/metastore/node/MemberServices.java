@@ -40,7 +40,7 @@ public record MemberServices(
                                 .maintenance()
                                 .ofTenant(tenant.guards(), tenant.headers),
                 new TopService(
-                        tenant.traffic,
+                        tenant.scope.traffic,
                         node.cluster(),
                         peers,
                         () -> log.leadership().leader().memberId(),

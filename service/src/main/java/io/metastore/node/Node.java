@@ -135,7 +135,7 @@ public final class Node implements AutoCloseable {
                                 HeapShares.indexBytes(
                                         settings.values().whole("index-memory-bytes"),
                                         Runtime.getRuntime().maxMemory()));
-        tenant = new Tenant(this, stores);
+        tenant = new Tenant(this, stores, new TenantScope(this));
         tenants = new Tenants(this);
         tenant.guards().includeTenants(tenants::countedBytes);
         // The administrator may have watchers in each.

@@ -1,6 +1,5 @@
 package io.metastore.node;
 
-import io.metastore.api.TenantNames;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.tenant.ListRepeatableWritesResponse;
 import io.metastore.api.tenant.TenantLimits;
@@ -12,12 +11,10 @@ import io.metastore.engine.Snapshot;
 import io.metastore.lease.LeaseStore;
 import io.metastore.metrics.Buckets;
 import io.metastore.metrics.Meters;
-import io.metastore.node.access.AuditTrail;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.LeaseLookup;
 import io.metastore.node.access.MemberGate;
-import io.metastore.node.access.Pacing;
 import io.metastore.node.admission.Alarms;
 import io.metastore.node.admission.Allowances;
 import io.metastore.node.admission.SpaceGuards;
@@ -48,7 +45,6 @@ import io.metastore.node.lock.LockEnvironment;
 import io.metastore.node.lock.LockPages;
 import io.metastore.node.lock.LockService;
 import io.metastore.node.lock.Waiters;
-import io.metastore.node.maintenance.BackupService;
 import io.metastore.node.maintenance.Compaction;
 import io.metastore.node.maintenance.CompactionService;
 import io.metastore.node.maintenance.Defragmentation;
@@ -63,19 +59,14 @@ import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.standby.StandbyService;
 import io.metastore.node.standby.StandbyStatus;
-import io.metastore.node.state.StateSnapshots;
 import io.metastore.node.state.Stores;
 import io.metastore.node.top.SpaceService;
-import io.metastore.node.traffic.Traffic;
 import io.metastore.turns.Budget;
 import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
-import io.metastore.watch.WatchTime;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One tenant: its keys, leases, watchers, users and quota, and the services over them. All that
@@ -95,10 +86,7 @@ public final class Tenant {
     final Headers headers;
     final Stores stores;
     final Applier applier;
-    final Traffic traffic;
-
-    /** What only a tenant besides "default" has. */
-    final @Nullable TenantScope scope;
+    final TenantScope scope;
 
     volatile long changedIndex;
 
@@ -131,26 +119,13 @@ public final class Tenant {
     private final StandbyService standby;
     private final MemberServices member;
 
-    /** The tenant "default". */
-    Tenant(Node node, Stores stores) {
-        this(node, stores, null);
-    }
-
-    /**
-     * @param scope null for "default"
-     */
-    Tenant(Node node, Stores stores, @Nullable TenantScope scope) {
+    Tenant(Node node, Stores stores, TenantScope scope) {
         this.node = node;
         this.stores = stores;
         this.scope = scope;
         settings = node.settings;
-        environment = scope == null ? node.environment : scope.environment();
-        proposer =
-                new Allowances(
-                        scope == null ? node.proposals() : scope.proposer(stores),
-                        stores,
-                        node.allowances());
-        traffic = scope == null ? node.traffic : new Traffic(node.traffic, this::name);
+        environment = scope.environment;
+        proposer = new Allowances(scope.proposer, stores, node.allowances());
         Replication log = node.replication;
         reads = log.reads();
         headers =
@@ -159,35 +134,16 @@ public final class Tenant {
                         settings.identity().memberId(),
                         log.leadership(),
                         stores.keys()::revision);
-        gate =
-                scope == null
-                        ? new MemberGate(
-                                node::isRecovering,
-                                node.cluster()::isRestrictedLearner,
-                                node.cluster()::isCorrupt,
-                                stores.standby()::committed)
-                        : node.tenant().gate.ofTenant(stores.standby()::committed);
+        gate = scope.gate;
         var alarms =
                 new Alarms(
                         stores.alarms(),
                         proposer,
                         environment.timer(),
                         settings.identity().memberId());
-        guards =
-                scope == null
-                        ? new SpaceGuards(
-                                settings.space(), stores, alarms, log.disk(), log.leaderDisk())
-                        : new SpaceGuards(
-                                node.tenant().guards,
-                                scope.limits().getQuotaBytes(),
-                                stores,
-                                alarms);
+        guards = scope.guards.apply(alarms);
         IntSupplier waitersMax = settings.count("max-lock-waiters");
-        lockWaiters =
-                new Waiters(
-                        scope == null
-                                ? waitersMax
-                                : () -> Math.max(1, waitersMax.getAsInt() / Budget.SHARES));
+        lockWaiters = new Waiters(() -> Math.max(1, waitersMax.getAsInt() / scope.shares));
         watches = createWatchHub();
         applier = new Applier(stores.state(), headers, watches::isPrevKvWanted);
         stores.auth().onChange(watches::permissionsChanged);
@@ -199,7 +155,7 @@ public final class Tenant {
                         proposer,
                         headers,
                         environment,
-                        scope == null ? "" : Long.toHexString(clusterId()));
+                        isDefault() ? "" : Long.toHexString(clusterId()));
         maintenance = createMaintenance();
         expirer =
                 new LeaseExpirer(
@@ -264,10 +220,8 @@ public final class Tenant {
                         headers,
                         replays,
                         random,
-                        scope == null
-                                ? node.watchMemory.part(1, () -> Long.MAX_VALUE)
-                                : node.watchMemory.part(Budget.SHARES, () -> Long.MAX_VALUE),
-                        scope == null ? WatchTime.FREE : scope.watchTime()),
+                        node.watchMemory.part(scope.shares, () -> Long.MAX_VALUE),
+                        scope.watchTime),
                 settings.watches(),
                 stores.keys().revision());
     }
@@ -275,7 +229,7 @@ public final class Tenant {
     private Maintenance createMaintenance() {
         var compaction =
                 new Compaction(
-                        scope == null ? settings.compaction() : scope.compaction(),
+                        scope.compaction,
                         stores.keys(),
                         this::isLedFromHere,
                         proposer,
@@ -297,24 +251,13 @@ public final class Tenant {
                         // A client that has its response may rely on the space that there is now.
                         durations.andThen(nanos -> guards.refreshStateSize())),
                 new HashService(stores.keys().hasher(), headers, node.guard, environment),
-                createBackups(),
+                scope.backups,
                 new RevisionTimes(stores.keys()::revision, environment.nanoTime()),
                 new QuotaWarning(
                         stores.engine(),
                         guards::quotaBytes,
                         compaction::removedVersions,
                         environment));
-    }
-
-    private BackupService createBackups() {
-        var backups =
-                new BackupService(
-                        stores.engine(),
-                        scope == null ? settings.values().count("max-concurrent-snapshots") : 1,
-                        environment.executors().backups(),
-                        StateSnapshots.durations(environment.meters()),
-                        environment.nanoTime());
-        return scope == null ? backups : backups.within(scope.backups);
     }
 
     private Callers createCallers() {
@@ -324,11 +267,9 @@ public final class Tenant {
                         stores.auth()::state,
                         LeaseLookup.of(stores.engine(), environment.executors().workers()),
                         reads::linearizable,
-                        traffic,
-                        scope == null ? Pacing.NONE : scope.pacing(stores.engine()));
-        var trail = new AuditTrail(environment.events().auditLog(), environment.wallMillis());
-        return new Callers(
-                rules, authentication.signIn(), scope == null ? trail : trail.ofTenant(this::name));
+                        scope.traffic,
+                        scope.pacing);
+        return new Callers(rules, authentication.signIn(), scope.trail);
     }
 
     private KvService createKv() {
@@ -348,9 +289,7 @@ public final class Tenant {
 
     private Indexes createIndexes() {
         Budget memory =
-                scope == null
-                        ? node.indexMemory.part(1, () -> Long.MAX_VALUE)
-                        : node.indexMemory.part(Budget.SHARES, () -> limits().getQuotaBytes());
+                node.indexMemory.part(scope.shares, () -> scope.limit(TenantLimits::getQuotaBytes));
         return new Indexes(
                 stores.keys(), stores.state().indexes(), memory, node.guard, environment);
     }
@@ -367,7 +306,7 @@ public final class Tenant {
                 proposer,
                 reads,
                 guards.admission(),
-                scope == null ? settings.count("max-leases") : () -> (int) limits().getLeases());
+                scope.leasesMax);
     }
 
     /** No later entry of the log has changed a tenant besides "default". */
@@ -390,9 +329,7 @@ public final class Tenant {
 
     private int importBytesMax() {
         long perSecond =
-                scope == null
-                        ? Long.MAX_VALUE
-                        : TenantPacing.IMPORT_FACTOR * limits().getWriteBytesPerSecond();
+                scope.limit(own -> TenantPacing.IMPORT_FACTOR * own.getWriteBytesPerSecond());
         return (int)
                 Math.min(
                         settings.proposals().requestBytesMax(),
@@ -431,16 +368,16 @@ public final class Tenant {
     }
 
     public boolean isDefault() {
-        return scope == null;
+        return scope.isDefault();
     }
 
     /** The record in the register; an empty one for "default". */
     public TenantRecord record() {
-        return scope == null ? TenantRecord.getDefaultInstance() : scope.record();
+        return scope.record();
     }
 
     public String name() {
-        return scope == null ? TenantNames.DEFAULT : scope.record().getName();
+        return scope.name();
     }
 
     /** 0 for "default". */
@@ -455,7 +392,7 @@ public final class Tenant {
 
     /** Not for "default". */
     public TenantCounts counts() {
-        return Objects.requireNonNull(scope).counts;
+        return scope.counts;
     }
 
     /**
@@ -477,7 +414,7 @@ public final class Tenant {
 
     /** The memory for its requests and responses. */
     public MessageMemory messages() {
-        return scope == null ? node.messages() : scope.messages;
+        return scope.messages;
     }
 
     /** What it sees of the members. */

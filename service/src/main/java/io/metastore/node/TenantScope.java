@@ -1,12 +1,17 @@
 package io.metastore.node;
 
+import io.metastore.api.TenantNames;
 import io.metastore.api.tenant.TenantLimits;
 import io.metastore.command.TenantRecord;
-import io.metastore.engine.Engine;
 import io.metastore.engine.TenantUsage;
 import io.metastore.log.AuditLog;
 import io.metastore.log.LogLine;
+import io.metastore.node.access.AuditTrail;
+import io.metastore.node.access.MemberGate;
 import io.metastore.node.access.Pacing;
+import io.metastore.node.admission.Alarms;
+import io.metastore.node.admission.SpaceGuards;
+import io.metastore.node.admission.SpaceLimits;
 import io.metastore.node.kv.MessageMemory;
 import io.metastore.node.limits.TenantCounts;
 import io.metastore.node.limits.TenantPacing;
@@ -16,10 +21,13 @@ import io.metastore.node.limits.WriteTime;
 import io.metastore.node.maintenance.AutoCompactionSettings;
 import io.metastore.node.maintenance.BackupService;
 import io.metastore.node.maintenance.CompactionSettings;
+import io.metastore.node.membership.ClusterView;
 import io.metastore.node.replication.Proposer;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.node.runtime.NodeEvents;
+import io.metastore.node.state.StateSnapshots;
 import io.metastore.node.state.Stores;
+import io.metastore.node.traffic.Traffic;
 import io.metastore.turns.Budget;
 import io.metastore.verification.Inconsistency;
 import io.metastore.watch.WatchTime;
@@ -27,42 +35,82 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.ToLongFunction;
 
 /**
- * What a tenant besides "default" has in place of the member's settings, threads and log. Any
- * thread.
+ * What one tenant has of the member: its threads, memory and limits, and its way into the log.
+ * "default" has those of the member itself, and each other tenant a share of them. Any thread.
  */
 final class TenantScope {
     final TenantCounts counts;
-
-    /** The backups that all these tenants together may still send. */
-    final BackupService.Permits backups;
-
     final WriteTime time;
+    final NodeEnvironment environment;
+    final Proposer proposer;
+    final Traffic traffic;
+    final MemberGate gate;
     final MessageMemory messages;
+    final WatchTime watchTime;
+    final Pacing pacing;
+    final AuditTrail trail;
+    final CompactionSettings compaction;
+    final BackupService backups;
+    final Function<Alarms, SpaceGuards> guards;
+    final IntSupplier leasesMax;
+
+    /** It may take one of so many parts of what all tenants share. */
+    final int shares;
 
     private final Node node;
-    private final TenantThreads threads;
-    private final NodeEnvironment environment;
     private volatile TenantRecord record;
-    private @Nullable TenantPacing pacing;
 
-    TenantScope(Node node, TenantRecord record, BackupService.Permits backups) {
+    /** That of "default". Nothing charges its counts and its time. */
+    TenantScope(Node node) {
+        this.node = node;
+        record = TenantRecord.getDefaultInstance();
+        environment = node.environment;
+        counts = new TenantCounts(0);
+        time = new WriteTime(() -> 100, 0, environment.timer(), counts);
+        proposer = node.proposals();
+        traffic = node.traffic;
+        ClusterView cluster = node.cluster();
+        gate =
+                new MemberGate(
+                        node::isRecovering,
+                        cluster::isRestrictedLearner,
+                        cluster::isCorrupt,
+                        node.stores.standby()::committed);
+        messages = node.messages();
+        watchTime = WatchTime.FREE;
+        pacing = Pacing.NONE;
+        trail = new AuditTrail(environment.events().auditLog(), environment.wallMillis());
+        compaction = node.settings.compaction();
+        backups = backups(node.stores, node.settings.values().count("max-concurrent-snapshots"));
+        SpaceLimits space = node.settings.space();
+        Replication log = node.replication;
+        guards =
+                alarms -> new SpaceGuards(space, node.stores, alarms, log.disk(), log.leaderDisk());
+        leasesMax = node.settings.count("max-leases");
+        shares = 1;
+    }
+
+    /**
+     * @param permits the backups that all tenants besides "default" may still send
+     */
+    TenantScope(Node node, Stores stores, TenantRecord record, BackupService.Permits permits) {
         this.node = node;
         this.record = record;
-        this.backups = backups;
+        TenantScope whole = node.tenant().scope;
         NodeEnvironment shared = node.environment;
         counts = new TenantCounts(shared.nanoTime().getAsLong());
-        threads = new TenantThreads(shared, () -> limits().getScanPercent(), counts);
+        LongSupplier percent = () -> limits().getScanPercent();
+        var threads = new TenantThreads(shared, percent, counts);
         time =
                 new WriteTime(
-                        () -> limits().getScanPercent(),
-                        node.settings.proposals().timeoutMillis(),
-                        shared.timer(),
-                        counts);
-        messages = node.messages().part(Budget.SHARES);
+                        percent, node.settings.proposals().timeoutMillis(), shared.timer(), counts);
         environment =
                 new NodeEnvironment(
                         threads,
@@ -71,6 +119,53 @@ final class TenantScope {
                         shared.randomLongs(),
                         shared.meters(),
                         new Events(shared.events()));
+        int cost = node.settings.auth().bcryptCost();
+        proposer =
+                new TenantProposer(
+                        node.proposals(),
+                        this::record,
+                        stores.state(),
+                        stores.engine(),
+                        time,
+                        cost);
+        traffic = new Traffic(whole.traffic, this::name);
+        gate = whole.gate.ofTenant(stores.standby()::committed);
+        messages = whole.messages.part(Budget.SHARES);
+        watchTime = watchTime(threads);
+        pacing = new TenantPacing(this::limits, stores.engine(), counts, threads, environment);
+        trail = whole.trail.ofTenant(this::name);
+        compaction =
+                new CompactionSettings(
+                        whole.compaction.rowsPerStep(),
+                        whole.compaction.pauseMillis(),
+                        retention(limits().getRetentionSeconds()));
+        backups = backups(stores, 1).within(permits);
+        SpaceGuards cluster = node.tenant().guards();
+        guards = alarms -> new SpaceGuards(cluster, limits().getQuotaBytes(), stores, alarms);
+        leasesMax = () -> (int) limits().getLeases();
+        shares = Budget.SHARES;
+    }
+
+    private BackupService backups(Stores stores, int concurrentMax) {
+        return new BackupService(
+                stores.engine(),
+                concurrentMax,
+                environment.executors().backups(),
+                StateSnapshots.durations(environment.meters()),
+                environment.nanoTime());
+    }
+
+    boolean isDefault() {
+        return record.getNumber() == 0;
+    }
+
+    String name() {
+        return isDefault() ? TenantNames.DEFAULT : record.getName();
+    }
+
+    /** One of its limits; "default" has none. */
+    long limit(ToLongFunction<TenantLimits> limit) {
+        return isDefault() ? Long.MAX_VALUE : limit.applyAsLong(limits());
     }
 
     TenantRecord record() {
@@ -84,28 +179,8 @@ final class TenantScope {
     /** Apply thread. */
     void change(TenantRecord next) {
         record = next;
-        Objects.requireNonNull(pacing).limitsChanged();
+        pacing.limitsChanged();
         time.forgive();
-    }
-
-    NodeEnvironment environment() {
-        return environment;
-    }
-
-    Proposer proposer(Stores stores) {
-        return new TenantProposer(
-                node.proposals(),
-                this::record,
-                stores.state(),
-                stores.engine(),
-                time,
-                node.settings.auth().bcryptCost());
-    }
-
-    /** Called once. */
-    Pacing pacing(Engine engine) {
-        pacing = new TenantPacing(this::limits, engine, counts, threads, environment);
-        return pacing;
     }
 
     TenantUsage usage() {
@@ -114,7 +189,7 @@ final class TenantScope {
     }
 
     /** Live events count as writes, and those from the history as large reads. */
-    WatchTime watchTime() {
+    private WatchTime watchTime(TenantThreads threads) {
         return new WatchTime() {
             @Override
             public long nanoTime() {
@@ -135,14 +210,6 @@ final class TenantScope {
                 return time.isOverdue();
             }
         };
-    }
-
-    CompactionSettings compaction() {
-        CompactionSettings member = node.settings.compaction();
-        return new CompactionSettings(
-                member.rowsPerStep(),
-                member.pauseMillis(),
-                retention(limits().getRetentionSeconds()));
     }
 
     static AutoCompactionSettings retention(long seconds) {

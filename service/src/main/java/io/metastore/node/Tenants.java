@@ -14,6 +14,7 @@ import io.metastore.metrics.Meters;
 import io.metastore.node.maintenance.BackupService;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.state.EntryApplier;
+import io.metastore.node.state.Stores;
 import io.metastore.node.state.TenantTimes;
 import io.metastore.peer.TenantLoadsResponse;
 import io.metastore.tenant.Register;
@@ -28,7 +29,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -221,7 +221,7 @@ public final class Tenants {
     List<String> obstaclesOfLedger() {
         List<String> obstacles = new ArrayList<>();
         for (Tenant tenant : all()) {
-            TenantUsage usage = Objects.requireNonNull(tenant.scope).usage();
+            TenantUsage usage = tenant.scope.usage();
             long quota = tenant.limits().getQuotaBytes();
             if (!usage.isCounted()) {
                 obstacles.add(
@@ -275,7 +275,7 @@ public final class Tenants {
             if (tenant != null && register.numbered(part.tenant()) != null) {
                 EntryApplier.publish(tenant.stores, tenant.watches(), part.result());
                 tenant.changedIndex = node.stores.engine().appliedIndex();
-                times.charge(part.tenant(), Objects.requireNonNull(tenant.scope).time::applied);
+                times.charge(part.tenant(), tenant.scope.time::applied);
                 if (part.result().compacted()) {
                     tenant.maintenance().compaction().wake();
                 }
@@ -317,7 +317,7 @@ public final class Tenants {
                 if (tenant.record().getPlace() != record.getPlace()) {
                     placed.add(tenant);
                 }
-                Objects.requireNonNull(tenant.scope).change(record);
+                tenant.scope.change(record);
                 limit(tenant);
             }
             next.put(record.getNumber(), tenant);
@@ -346,11 +346,8 @@ public final class Tenants {
 
     private Tenant begin(TenantRecord record) {
         rows.count(record.getNumber());
-        var tenant =
-                new Tenant(
-                        node,
-                        node.stores.ofTenant(record.getNumber(), rows::flushSoon),
-                        new TenantScope(node, record, backups));
+        Stores stores = node.stores.ofTenant(record.getNumber(), rows::flushSoon);
+        var tenant = new Tenant(node, stores, new TenantScope(node, stores, record, backups));
         tenant.changedIndex = node.stores.engine().appliedIndex();
         sums.add(tenant);
         limit(tenant);

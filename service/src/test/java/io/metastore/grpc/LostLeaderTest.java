@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.v3lockpb.LockGrpc;
 import io.metastore.api.v3lockpb.LockRequest;
 import io.metastore.api.v3lockpb.LockResponse;
@@ -24,7 +25,11 @@ final class LostLeaderTest {
 
     private final Leadership leadership = new Leadership(() -> 0, 1_000);
     private final CallRules interceptor =
-            new CallRules(leadership::isKnown, () -> false, new CertificateUsers(false));
+            new CallRules(
+                    leadership::isKnown,
+                    () -> false,
+                    new CertificateUsers(false),
+                    StandbyState::getDefaultInstance);
     private final CountDownLatch waiting = new CountDownLatch(1);
     private final CountDownLatch givenUp = new CountDownLatch(1);
 

@@ -65,11 +65,6 @@ public final class CallRules implements ServerInterceptor {
     private final Set<CallRules> others = ConcurrentHashMap.newKeySet();
 
     public CallRules(
-            BooleanSupplier leaderKnown, BooleanSupplier credentialsCount, CertificateUsers users) {
-        this(leaderKnown, credentialsCount, users, StandbyState::getDefaultInstance);
-    }
-
-    public CallRules(
             BooleanSupplier leaderKnown,
             BooleanSupplier credentialsCount,
             CertificateUsers users,

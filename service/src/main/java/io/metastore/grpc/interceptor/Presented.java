@@ -18,11 +18,8 @@ import org.jspecify.annotations.Nullable;
 public record Presented(
         Credentials credentials, Origin origin, boolean acceptsStandby, boolean oneTenant) {
 
-    public Presented(Credentials credentials, Origin origin, boolean acceptsStandby) {
-        this(credentials, origin, acceptsStandby, false);
-    }
-
-    public static final Presented NOTHING = new Presented(Credentials.NONE, Origin.UNKNOWN, false);
+    public static final Presented NOTHING =
+            new Presented(Credentials.NONE, Origin.UNKNOWN, false, false);
 
     private static final Context.Key<Presented> KEY = Context.keyWithDefault("client", NOTHING);
 
@@ -50,7 +47,7 @@ public record Presented(
 
     /** Only a trace. {@link #with} keeps it. */
     static Presented traced(RequestTrace trace) {
-        return new Presented(Credentials.NONE, new Origin("", "", trace), false);
+        return new Presented(Credentials.NONE, new Origin("", "", trace), false, false);
     }
 
     /** What the client of the current call presented. */

@@ -58,16 +58,6 @@ public final class Caller implements Executor {
             Traffic traffic,
             Pacing pacing) {
 
-        /** For the tenant "default". */
-        public Rules(
-                MemberGate gate,
-                Supplier<AuthState> users,
-                LeaseLookup leases,
-                Function<Executor, CompletionStage<Void>> upToDate,
-                Traffic traffic) {
-            this(gate, users, leases, upToDate, traffic, Pacing.NONE);
-        }
-
         /** Permits everything. */
         static final Rules NONE =
                 new Rules(
@@ -85,7 +75,8 @@ public final class Caller implements Executor {
                     users,
                     new LeaseLookup(leaseKeys, leaseKeys, Runnable::run),
                     upToDate,
-                    new Traffic());
+                    new Traffic(),
+                    Pacing.NONE);
         }
     }
 

@@ -31,6 +31,9 @@ public interface Pacing {
             Caller caller,
             Supplier<CompletionStage<T>> operation);
 
+    /** Other limits hold from now on. */
+    default void limitsChanged() {}
+
     /** Counts the size of a result that is no message. */
     default void chargeRead(Caller caller, long bytes) {}
 }

@@ -83,7 +83,7 @@ public final class TenantPacing implements Pacing {
         wholeReads = new TokenBucket(LARGE_BURST_SECONDS, clock);
     }
 
-    /** Other limits hold from now on. */
+    @Override
     public void limitsChanged() {
         Stream.of(
                         writes,

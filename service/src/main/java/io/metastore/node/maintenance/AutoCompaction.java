@@ -29,15 +29,6 @@ final class AutoCompaction {
     /** Whether a proposed compaction has no outcome yet. */
     private boolean underWay;
 
-    AutoCompaction(
-            AutoCompactionSettings settings,
-            LongSupplier revision,
-            BooleanSupplier inCharge,
-            Proposer proposals,
-            TaskScheduler timer) {
-        this(settings, revision, inCharge, proposals, timer, () -> "");
-    }
-
     /**
      * @param tenant tells the name for the log; empty for "default"
      */

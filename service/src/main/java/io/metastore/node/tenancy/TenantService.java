@@ -49,7 +49,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -455,31 +457,27 @@ public final class TenantService {
 
     /** Without a leader, as far as this member knows. */
     public CompletionStage<ListTenantsResponse> list(ListTenantsRequest request, Caller caller) {
-        return caller.observing(
-                request,
-                () ->
-                        parts.reads()
-                                .latest(caller.executor())
-                                .thenCompose(
-                                        point -> {
-                                            ListTenantsResponse.Builder response =
-                                                    listing(request.getBrief());
-                                            List<Tenant> all =
-                                                    node.tenants().all().stream()
-                                                            .sorted(
-                                                                    Comparator.comparing(
-                                                                            Tenant::name))
-                                                            .toList();
-                                            if (!request.getBrief() && !all.isEmpty()) {
-                                                return withLoads(all, caller);
-                                            }
-                                            all.forEach(
-                                                    tenant ->
-                                                            response.addTenants(
-                                                                    TenantInfos.of(tenant, true)));
-                                            return CompletableFuture.completedFuture(
-                                                    response.build());
-                                        }));
+        return caller.observing(request, () -> listLatest(request, caller));
+    }
+
+    private CompletionStage<ListTenantsResponse> listLatest(
+            ListTenantsRequest request, Caller caller) {
+        return parts.reads()
+                .latest(caller.executor())
+                .thenCompose(point -> listKnown(request, caller));
+    }
+
+    private CompletionStage<ListTenantsResponse> listKnown(
+            ListTenantsRequest request, Caller caller) {
+        // Before the tenants are read, so that its index is not newer than they are.
+        ListTenantsResponse.Builder response = listing(request.getBrief());
+        List<Tenant> all = new ArrayList<>(node.tenants().all());
+        all.sort(Comparator.comparing(Tenant::name));
+        if (!request.getBrief() && !all.isEmpty()) {
+            return withLoads(all, caller);
+        }
+        all.forEach(tenant -> response.addTenants(TenantInfos.of(tenant, true)));
+        return CompletableFuture.completedFuture(response.build());
     }
 
     private ListTenantsResponse.Builder listing(boolean brief) {
@@ -494,33 +492,22 @@ public final class TenantService {
 
     private CompletionStage<ListTenantsResponse> withLoads(List<Tenant> tenants, Caller caller) {
         Map<Integer, TenantLoad> loads = new HashMap<>(node.tenants().loads().getLoadsMap());
-        return askOthers(
-                        parts.peers()::tenantLoads,
-                        told ->
-                                told.getLoadsMap()
-                                        .forEach(
-                                                (number, load) ->
-                                                        loads.merge(
-                                                                number, load, TenantInfos::sum)))
-                // A thousand certificates take too long for an event loop.
-                .thenApplyAsync(
-                        missing -> {
-                            ListTenantsResponse.Builder response =
-                                    listing(false)
-                                            .addAllMissing(missing)
-                                            .addAllWarnings(trust.chains());
-                            tenants.forEach(
-                                    tenant ->
-                                            response.addTenants(
-                                                    TenantInfos.of(tenant, false)
-                                                            .setLoad(
-                                                                    loads.getOrDefault(
-                                                                            tenant.number(),
-                                                                            TenantLoad
-                                                                                    .getDefaultInstance()))));
-                            return response.build();
-                        },
-                        parts.environment().executors().workers())
+        BiConsumer<Integer, TenantLoad> add =
+                (number, load) -> loads.merge(number, load, TenantInfos::sum);
+        // A thousand certificates take too long for an event loop.
+        Executor workers = parts.environment().executors().workers();
+        return askOthers(parts.peers()::tenantLoads, told -> told.getLoadsMap().forEach(add))
+                .thenApplyAsync(missing -> described(tenants, loads, missing), workers)
                 .whenCompleteAsync((response, failure) -> {}, caller.executor());
+    }
+
+    private ListTenantsResponse described(
+            List<Tenant> tenants, Map<Integer, TenantLoad> loads, List<String> missing) {
+        var response = listing(false).addAllMissing(missing).addAllWarnings(trust.chains());
+        for (Tenant tenant : tenants) {
+            TenantLoad load = loads.getOrDefault(tenant.number(), TenantLoad.getDefaultInstance());
+            response.addTenants(TenantInfos.of(tenant, false).setLoad(load));
+        }
+        return response.build();
     }
 }

@@ -2,6 +2,7 @@ package io.metastore.app.tenants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.connection.ClientConnections;
 import io.metastore.connection.ClientPipeline;
@@ -144,7 +145,8 @@ final class TenantRouterTest {
         var cluster =
                 new TenantEdge.Cluster(
                         new GrpcMethods(node, List.of(), List.of(), work),
-                        new CallRules(() -> true, () -> false, users),
+                        new CallRules(
+                                () -> true, () -> false, users, StandbyState::getDefaultInstance),
                         users,
                         rest,
                         new GatewayHandler(

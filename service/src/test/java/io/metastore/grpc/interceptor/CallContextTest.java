@@ -3,6 +3,7 @@ package io.metastore.grpc.interceptor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.stub.StreamObserver;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.etcdserverpb.KVGrpc.KVImplBase;
 import io.metastore.api.etcdserverpb.PutRequest;
 import io.metastore.api.etcdserverpb.PutResponse;
@@ -22,7 +23,12 @@ final class CallContextTest {
     @Test
     @Tag("slow")
     void a_write_shows_where_it_comes_from() {
-        var interceptor = new CallRules(() -> true, () -> false, new CertificateUsers(false));
+        var interceptor =
+                new CallRules(
+                        () -> true,
+                        () -> false,
+                        new CertificateUsers(false),
+                        StandbyState::getDefaultInstance);
         try (var server = new GrpcFixture(List.of(new Keys()), interceptor)) {
             call(server, "etcdserverpb.KV/Put");
             call(server, "etcdserverpb.KV/Range");

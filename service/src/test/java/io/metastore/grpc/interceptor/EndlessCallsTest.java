@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.BindableService;
 import io.grpc.stub.StreamObserver;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
 import io.metastore.api.etcdserverpb.SnapshotResponse;
@@ -32,7 +33,11 @@ final class EndlessCallsTest {
 
     private final Semaphore started = new Semaphore(0);
     private final CallRules calls =
-            new CallRules(() -> true, () -> false, new CertificateUsers(false));
+            new CallRules(
+                    () -> true,
+                    () -> false,
+                    new CertificateUsers(false),
+                    StandbyState::getDefaultInstance);
     private final GrpcFixture server =
             new GrpcFixture(
                     List.of(new SilentWatch(), new SilentLock(), new SilentSnapshot()), calls);

@@ -133,7 +133,8 @@ class CallerTest {
                             users::state,
                             lookup,
                             loop -> catchUp(),
-                            new Traffic());
+                            new Traffic(),
+                            Pacing.NONE);
             var caller =
                     new Caller(
                             alice.principal(),

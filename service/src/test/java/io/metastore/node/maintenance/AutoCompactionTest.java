@@ -102,7 +102,8 @@ final class AutoCompactionTest {
                         member.store::revision,
                         member.leadership::isSelf,
                         member.proposals,
-                        member.timer.scheduler());
+                        member.timer.scheduler(),
+                        () -> "");
         compaction.start();
         return compaction;
     }
