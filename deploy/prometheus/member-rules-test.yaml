@@ -153,7 +153,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: prod, severity: critical}
             exp_annotations:
-              summary: The standby is more than a minute behind its primary. metastore standby status says why.
+              summary: The standby, or one of its tenants, is more than a minute behind its primary. metastore standby status --all-tenants says why.
               runbook_url: standby.md
   - interval: 1m
     input_series:
@@ -225,3 +225,16 @@ tests:
             exp_annotations:
               summary: The limits of the tenant acme keep refusing its clients.
               runbook_url: tenants.md#limits
+  - interval: 1m
+    input_series:
+      - {series: 'metastore_tenant_awaits_data{job="prod", instance="m1", tenant="acme"}', values: 1+0x30}
+      - {series: 'metastore_tenant_awaits_data{job="prod", instance="m1", tenant="shop"}', values: 1+0x5 0+0x25}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: MetaStoreTenantAwaitsData}
+      - eval_time: 20m
+        alertname: MetaStoreTenantAwaitsData
+        exp_alerts:
+          - exp_labels: {job: prod, tenant: acme, severity: critical}
+            exp_annotations:
+              summary: The tenant acme serves nobody until it is restored, or until its first copy is complete.
+              runbook_url: tenants.md#restore-one-tenant

@@ -102,7 +102,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: The standby is more than a minute behind its primary. metastore standby status says why.
+          summary: The standby, or one of its tenants, is more than a minute behind its primary. metastore standby status --all-tenants says why.
           runbook_url: "{{ $externalLabels.metastore_docs }}standby.md"
       - alert: MetaStoreUpgradeUnfinished
         expr: max by (namespace, job) (metastore_highest_level) > max by (namespace, job) (metastore_cluster_level)
@@ -138,6 +138,14 @@ groups:
         annotations:
           summary: An alarm blocks the writes of the tenant {{ $labels.tenant }}. metastore tenant show names it.
           runbook_url: "{{ $externalLabels.metastore_docs }}tenants.md#a-tenant-is-full"
+      - alert: MetaStoreTenantAwaitsData
+        expr: min by (namespace, job, tenant) (metastore_tenant_awaits_data) > 0
+        for: 15m
+        labels:
+          severity: critical
+        annotations:
+          summary: The tenant {{ $labels.tenant }} serves nobody until it is restored, or until its first copy is complete.
+          runbook_url: "{{ $externalLabels.metastore_docs }}tenants.md#restore-one-tenant"
       - alert: MetaStoreTenantRefused
         expr: sum by (namespace, job, tenant) (rate(metastore_tenant_refusals_total[5m])) > 0
         for: 15m

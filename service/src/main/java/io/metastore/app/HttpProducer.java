@@ -76,13 +76,7 @@ final class HttpProducer {
     @Produces
     @Singleton
     NodeProbe probe(Node node, ClientConnections clients) {
-        return new KvProbe(
-                node.tenant().kv(),
-                node.services().maintenance(),
-                node.leadership(),
-                clients::areLeaving,
-                node.tenant().callers().gate(),
-                node.health());
+        return new KvProbe(node, clients::areLeaving);
     }
 
     @Produces

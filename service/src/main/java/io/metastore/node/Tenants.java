@@ -123,6 +123,24 @@ public final class Tenants {
 
     void measure(Meters meters) {
         meters.gauge("metastore_tenants", "Number of tenants besides default.", () -> all().size());
+        for (TenantState state : TenantState.values()) {
+            String help = "Number of tenants that cannot write, by the reason.";
+            meters.gauge(
+                    "metastore_tenants_in_state", help, () -> count(state), "state", state.label());
+        }
+        meters.gauge(
+                "metastore_standby_lag_seconds",
+                "The worst lag of default and the tenants that are standbys; 0 without any.",
+                () -> worstLagMillis() / 1e3);
+    }
+
+    public long count(TenantState state) {
+        return all().stream().filter(state::isOf).count();
+    }
+
+    private long worstLagMillis() {
+        long ofDefault = node.tenant().standby().status().lagMillis();
+        return all().stream().mapToLong(TenantState::lagMillis).reduce(ofDefault, Math::max);
     }
 
     /** Opens the tenants of the stored state, before the log is applied. */

@@ -48,7 +48,12 @@ public final class StubProbe implements NodeProbe {
     public volatile String standby = "";
 
     @Override
-    public CompletionStage<Void> primary() {
+    public CheckResult tenants() {
+        return CheckResult.passed();
+    }
+
+    @Override
+    public CompletionStage<Void> primary(String tenant) {
         return standby.isEmpty()
                 ? CompletableFuture.completedStage(null)
                 : CompletableFuture.failedStage(new IllegalStateException(standby));

@@ -121,14 +121,7 @@ final class MemberGateTest {
     @Test
     void a_member_that_has_not_caught_up_is_alive_but_not_ready() throws Exception {
         start(SoloMember.withoutMajority());
-        var probe =
-                new KvProbe(
-                        node.tenant().kv(),
-                        services.maintenance(),
-                        node.leadership(),
-                        () -> false,
-                        node.tenant().callers().gate(),
-                        node.health());
+        var probe = new KvProbe(node, () -> false);
 
         await(probe.serializableRead());
         assertRejected("waits for a majority", probe.serving(), probe.linearizableRead());
@@ -165,14 +158,7 @@ final class MemberGateTest {
     void a_learner_that_serves_clients_serves_everything_and_is_ready() throws Exception {
         start(SoloMember.learner(new Placement(0, true)));
         var gate = node.tenant().callers().gate();
-        var probe =
-                new KvProbe(
-                        node.tenant().kv(),
-                        services.maintenance(),
-                        node.leadership(),
-                        () -> false,
-                        gate,
-                        node.health());
+        var probe = new KvProbe(node, () -> false);
 
         assertThat(rest.put("/kv/a", "1").statusCode()).isEqualTo(201);
         assertServed("/kv/a", "/kv", "/api/v1/members");

@@ -8,14 +8,14 @@ import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.http.health.CheckResult;
 import io.metastore.http.health.NodeProbe;
+import io.metastore.node.Node;
+import io.metastore.node.Tenant;
+import io.metastore.node.TenantState;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.MemberGate;
 import io.metastore.node.access.UnavailableException;
 import io.metastore.node.access.UnavailableException.Reason;
 import io.metastore.node.health.MemberHealth;
-import io.metastore.node.kv.KvService;
-import io.metastore.node.maintenance.MaintenanceService;
-import io.metastore.node.replication.Leadership;
 import io.metastore.node.runtime.StandbyException;
 import java.util.List;
 import java.util.Set;
@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Asks the node the way a client would: by reading a key that need not exist. */
 public final class KvProbe implements NodeProbe {
@@ -34,29 +35,19 @@ public final class KvProbe implements NodeProbe {
     /** The time for a read when the member knows of an obstacle. Probes often wait one second. */
     private static final long HINDERED_READ_MILLIS_MAX = 500;
 
-    private final KvService kv;
+    private final Node node;
     private final MemberHealth health;
-    private final MaintenanceService maintenance;
-    private final Leadership leadership;
     private final BooleanSupplier stopping;
     private final MemberGate gate;
 
     /**
      * @param stopping whether the member sends its clients away
      */
-    public KvProbe(
-            KvService kv,
-            MaintenanceService maintenance,
-            Leadership leadership,
-            BooleanSupplier stopping,
-            MemberGate gate,
-            MemberHealth health) {
-        this.health = health;
-        this.gate = gate;
+    public KvProbe(Node node, BooleanSupplier stopping) {
+        this.node = node;
         this.stopping = stopping;
-        this.kv = kv;
-        this.maintenance = maintenance;
-        this.leadership = leadership;
+        health = node.health();
+        gate = node.tenant().callers().gate();
     }
 
     @Override
@@ -105,16 +96,37 @@ public final class KvProbe implements NodeProbe {
     }
 
     @Override
-    public CompletionStage<Void> primary() {
-        StandbyState state = gate.standby();
-        return state.getMode() == Mode.PRIMARY
+    public CompletionStage<Void> primary(@Nullable String name) {
+        Tenant tenant = name == null ? node.tenant() : node.tenants().present().named(name);
+        if (tenant == null) {
+            return CompletableFuture.failedStage(EtcdError.TENANT_GONE.exception());
+        }
+        StandbyState state = tenant.callers().gate().standby();
+        if (state.getMode() != Mode.PRIMARY) {
+            return CompletableFuture.failedStage(new StandbyException(state.getPrimary()));
+        }
+        long left = name == null ? node.tenants().count(TenantState.LEFT_BEHIND) : 0;
+        String reason =
+                "tenants that are still standbys after the failover: "
+                        + left
+                        + "; run \"metastore standby promote --all-tenants\"";
+        return left == 0
                 ? serving()
-                : CompletableFuture.failedStage(new StandbyException(state.getPrimary()));
+                : CompletableFuture.failedStage(new IllegalStateException(reason));
+    }
+
+    @Override
+    public CheckResult tenants() {
+        long standbys = node.tenants().count(TenantState.STANDBY);
+        long awaiting = node.tenants().count(TenantState.AWAITING_DATA);
+        String warning = "some tenants take no writes (standbys: %d, awaiting their data: %d)";
+        return CheckResult.passed(
+                standbys + awaiting == 0 ? "" : warning.formatted(standbys, awaiting));
     }
 
     @Override
     public boolean hasLeader() {
-        return leadership.isKnown();
+        return node.leadership().isKnown();
     }
 
     @Override
@@ -124,7 +136,7 @@ public final class KvProbe implements NodeProbe {
 
     @Override
     public Set<String> alarms() {
-        return maintenance.alarms().stream()
+        return node.services().maintenance().alarms().stream()
                 .map(AlarmMember::getAlarm)
                 .map(Enum::name)
                 .collect(Collectors.toSet());
@@ -132,6 +144,9 @@ public final class KvProbe implements NodeProbe {
 
     private CompletionStage<Void> read(RangeRequest request) {
         // What follows the read only hands its outcome on, which any thread may do.
-        return kv.range(request, Caller.ofMember(Runnable::run)).thenAccept(response -> {});
+        return node.tenant()
+                .kv()
+                .range(request, Caller.ofMember(Runnable::run))
+                .thenAccept(response -> {});
     }
 }

@@ -1,98 +1,57 @@
 package io.metastore.app.tenants;
 
+import static io.metastore.node.TenantState.AWAITING_DATA;
+
 import io.metastore.node.Tenant;
+import io.metastore.node.TenantState;
 import java.util.Collection;
-import java.util.List;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 
 /**
  * The series of each tenant. They have its name, so they are not in the registry, which anybody who
  * reaches "default" can read. Any thread.
  */
 public final class TenantMetrics {
-    private record Series(String name, String help, ToLongFunction<Tenant> figure) {}
+    private final Collection<Tenant> tenants;
+    private final StringBuilder text = new StringBuilder();
 
-    private static final List<Series> ALL =
-            List.of(
-                    new Series(
-                            "metastore_tenant_size_bytes",
-                            "What counts for the quota of a tenant.",
-                            tenant -> tenant.guards().stateBytes()),
-                    new Series(
-                            "metastore_tenant_quota_bytes",
-                            "The quota of a tenant.",
-                            tenant -> tenant.guards().quotaBytes()),
-                    new Series(
-                            "metastore_tenant_alarms",
-                            "The raised alarms of a tenant.",
-                            tenant -> tenant.guards().alarms().raised().size()),
-                    new Series(
-                            "metastore_tenant_revision",
-                            "The current revision of a tenant.",
-                            Tenant::revision),
-                    new Series("metastore_tenant_keys", "The keys of a tenant.", Tenant::keyCount),
-                    new Series(
-                            "metastore_tenant_leases",
-                            "The leases of a tenant.",
-                            Tenant::leaseCount),
-                    new Series(
-                            "metastore_tenant_watchers",
-                            "The watchers of a tenant at this member.",
-                            tenant -> tenant.watches().stats().watchers()),
-                    new Series(
-                            "metastore_tenant_connections",
-                            "The connections of a tenant to this member.",
-                            tenant -> tenant.counts().connections().get()),
-                    new Series(
-                            "metastore_tenant_connections_limit",
-                            "Its limit connections.",
-                            tenant -> tenant.limits().getConnections()),
-                    new Series(
-                            "metastore_tenant_message_memory_bytes",
-                            "The memory of its requests and responses at this member.",
-                            tenant -> tenant.messages().usedBytes()),
-                    new Series(
-                            "metastore_tenant_index_memory_bytes",
-                            "The memory of the indexes of a tenant at this member.",
-                            tenant -> tenant.indexes().memoryBytes()),
-                    new Series(
-                            "metastore_tenant_writes_total",
-                            "Writes of a tenant at this member.",
-                            tenant -> tenant.counts().writes()),
-                    new Series(
-                            "metastore_tenant_reads_total",
-                            "Its other requests.",
-                            tenant -> tenant.counts().reads()),
-                    new Series(
-                            "metastore_tenant_delays_total",
-                            "Its requests that have waited for a rate.",
-                            tenant -> tenant.counts().delays()),
-                    new Series(
-                            "metastore_tenant_refusals_total",
-                            "Its requests, watchers and connections that a limit has refused.",
-                            Tenant::refusals));
-
-    private TenantMetrics() {}
+    private TenantMetrics(Collection<Tenant> tenants) {
+        this.tenants = tenants;
+    }
 
     /** In the text format of Prometheus. No character of a name needs an escape. */
     public static String text(Collection<Tenant> tenants) {
-        var text = new StringBuilder();
-        for (Series series : tenants.isEmpty() ? List.<Series>of() : ALL) {
-            text.append(
-                    "# HELP %1$s %2$s\n# TYPE %1$s %3$s\n"
-                            .formatted(
-                                    series.name(),
-                                    series.help(),
-                                    series.name().endsWith("_total") ? "counter" : "gauge"));
-            for (Tenant tenant : tenants) {
-                text.append(series.name())
-                        .append("{tenant=\"")
-                        .append(tenant.name())
-                        .append("\"} ")
-                        .append(series.figure().applyAsLong(tenant))
-                        .append('\n');
-            }
-        }
+        return tenants.isEmpty() ? "" : new TenantMetrics(tenants).all();
+    }
+
+    private String all() {
+        add("size_bytes", "What counts for its quota.", one -> one.guards().stateBytes());
+        add("quota_bytes", "Its quota.", one -> one.guards().quotaBytes());
+        add("alarms", "Its raised alarms.", one -> one.guards().alarms().raised().size());
+        add("revision", "Its current revision.", Tenant::revision);
+        add("keys", "Its keys.", Tenant::keyCount);
+        add("leases", "Its leases.", Tenant::leaseCount);
+        add("standby", "1 if it is a standby.", one -> TenantState.STANDBY.isOf(one) ? 1 : 0);
+        add("awaits_data", "1 until it is loaded.", one -> AWAITING_DATA.isOf(one) ? 1 : 0);
+        add("lag_seconds", "Its lag as a standby.", one -> TenantState.lagMillis(one) / 1e3);
+        add("watchers", "Its watchers here.", one -> one.watches().stats().watchers());
+        add("connections", "Its connections here.", one -> one.counts().connections().get());
+        add("connections_limit", "Its limit connections.", one -> one.limits().getConnections());
+        add("message_memory_bytes", "Memory of its messages.", one -> one.messages().usedBytes());
+        add("index_memory_bytes", "Memory of its indexes.", one -> one.indexes().memoryBytes());
+        add("writes_total", "Its writes at this member.", one -> one.counts().writes());
+        add("reads_total", "Its other requests.", one -> one.counts().reads());
+        add("delays_total", "Its requests that waited for a limit.", one -> one.counts().delays());
+        add("refusals_total", "Requests, watchers and connections refused.", Tenant::refusals);
         return text.toString();
+    }
+
+    private void add(String suffix, String help, Function<Tenant, Number> figure) {
+        String name = "metastore_tenant_" + suffix;
+        String type = name.endsWith("_total") ? "counter" : "gauge";
+        text.append("# HELP %1$s %2$s\n# TYPE %1$s %3$s\n".formatted(name, help, type));
+        for (Tenant tenant : tenants) {
+            text.append(name + "{tenant=\"" + tenant.name() + "\"} " + figure.apply(tenant) + "\n");
+        }
     }
 }

@@ -11,6 +11,7 @@ import io.metastore.command.TenantRecord;
 import io.metastore.connection.ClientPipeline;
 import io.metastore.connection.TenantConnections;
 import io.metastore.grpc.GrpcMethods;
+import io.metastore.http.health.HealthRoutes;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
@@ -226,7 +227,7 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
             throw EtcdError.TENANT_STRANGER.exception();
         }
         requireUnchanged(tenant, present);
-        routing.put(EDGE, edge);
+        routing.put(EDGE, edge).put(HealthRoutes.TENANT, tenant.name());
     }
 
     /** Whether a client has shown more than a host name, which anybody can know. */
@@ -311,6 +312,7 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
                                         tenant,
                                         tenant.callers().enteredFrom(node.tenant().callers()),
                                         true)));
+        routing.put(HealthRoutes.TENANT, name);
         requireUnchanged(tenant, present);
     }
 

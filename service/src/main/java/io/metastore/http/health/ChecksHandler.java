@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,21 +23,21 @@ public final class ChecksHandler implements Handler<RoutingContext> {
 
     private final String type;
     private final List<NodeCheck> checks;
-    private final List<NodeCheck> optional;
+    private final Function<RoutingContext, List<NodeCheck>> optionals;
     private final HealthObserver observer;
 
     /**
      * @param type the name of the endpoint, {@code livez} or {@code readyz}
-     * @param optional checks that run only if a parameter has their name
+     * @param optionals checks that run only if a parameter has their name
      */
     public ChecksHandler(
             String type,
             List<NodeCheck> checks,
-            List<NodeCheck> optional,
+            Function<RoutingContext, List<NodeCheck>> optionals,
             HealthObserver observer) {
         this.type = type;
         this.checks = List.copyOf(checks);
-        this.optional = List.copyOf(optional);
+        this.optionals = optionals;
         this.observer = observer;
     }
 
@@ -54,6 +55,7 @@ public final class ChecksHandler implements Handler<RoutingContext> {
     private @Nullable List<NodeCheck> wanted(RoutingContext routing) {
         String path = routing.request().path();
         String all = "/" + type;
+        List<NodeCheck> optional = optionals.apply(routing);
         if (path.equals(all)) {
             Set<String> excluded = Set.copyOf(routing.queryParam("exclude"));
             return Stream.concat(

@@ -66,7 +66,7 @@ public final class HealthHandler implements Handler<RoutingContext> {
         return read.handle(
                 (done, failure) ->
                         failure == null
-                                ? CheckResult.passed()
+                                ? probe.tenants()
                                 : CheckResult.failed("RANGE ERROR:" + NodeChecks.reason(failure)));
     }
 

@@ -7,12 +7,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The checks for liveness and readiness. */
 public final class NodeChecks {
     private final List<NodeCheck> livez;
     private final List<NodeCheck> readyz;
-    private final NodeCheck primary;
+    private final NodeProbe probe;
 
     /**
      * @param further checks for readiness in addition to those of etcd
@@ -34,11 +35,12 @@ public final class NodeChecks {
                                 "non_learner",
                                 () -> !probe.isRestrictedLearner(),
                                 "member is a learner"));
-        readyz =
-                Stream.of(ofEtcd, List.of(new Progress(probe)), further)
-                        .<NodeCheck>flatMap(List::stream)
-                        .toList();
-        primary = reading("primary", probe::primary);
+        var own =
+                List.of(
+                        new Quiet("progress", probe::progress),
+                        new Quiet("tenants", probe::tenants));
+        readyz = Stream.of(ofEtcd, own, further).<NodeCheck>flatMap(List::stream).toList();
+        this.probe = probe;
     }
 
     /** If one of these fails, the member should be restarted. */
@@ -52,8 +54,8 @@ public final class NodeChecks {
     }
 
     /** Fails in a standby, which is ready all the same. For load balancers. */
-    public NodeCheck primary() {
-        return primary;
+    public NodeCheck primary(@Nullable String tenant) {
+        return reading("primary", () -> probe.primary(tenant));
     }
 
     private static NodeCheck reading(String name, Supplier<CompletionStage<Void>> read) {
@@ -88,11 +90,7 @@ public final class NodeChecks {
     }
 
     /** Quiet, so that a healthy member lists the same checks as etcd. */
-    private record Progress(NodeProbe probe) implements NodeCheck {
-        @Override
-        public String name() {
-            return "progress";
-        }
+    private record Quiet(String name, Supplier<CheckResult> result) implements NodeCheck {
 
         @Override
         public boolean isQuiet() {
@@ -101,7 +99,7 @@ public final class NodeChecks {
 
         @Override
         public CompletionStage<CheckResult> run() {
-            return CompletableFuture.completedFuture(probe.progress());
+            return CompletableFuture.completedFuture(result.get());
         }
     }
 

@@ -2,6 +2,7 @@ package io.metastore.http.health;
 
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The information that health checks need from the member. Any thread. Does not block. Stages
@@ -28,8 +29,15 @@ public interface NodeProbe {
     /** Whether the member is a learner that does not serve all requests. */
     boolean isRestrictedLearner();
 
-    /** Fails with the reason if the cluster is a standby. */
-    CompletionStage<Void> primary();
+    /**
+     * Fails with the reason if a tenant is a standby.
+     *
+     * @param tenant null for the cluster: "default", and those that its failover has left behind
+     */
+    CompletionStage<Void> primary(@Nullable String tenant);
+
+    /** Warns of tenants that take no writes, without their names. Never fails. */
+    CheckResult tenants();
 
     /**
      * The names of the alarms raised by any member, such as {@code NOSPACE} and {@code CORRUPT}.

@@ -1,5 +1,6 @@
 package io.metastore.node.standby;
 
+import io.metastore.api.admin.Promotion;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
@@ -61,10 +62,7 @@ public final class StandbyStatus {
                     "mode",
                     mode.name().toLowerCase(Locale.ROOT));
         }
-        meters.gauge(
-                "metastore_standby_lag_seconds",
-                "Age of the newest moment of the primary that the standby has; 0 in a primary.",
-                () -> now().getLagMillis() / 1e3);
+
         meters.gauge(
                 "metastore_standby_lag_revisions",
                 "Revisions that the follower has seen at the primary, and the standby lacks.",
@@ -81,6 +79,30 @@ public final class StandbyStatus {
         }
     }
 
+    /** As in {@link #now}, without reading the engine. */
+    public long lagMillis() {
+        return lagMillis(
+                StandbyStore.withIdleTime(stores.standby().committed(), ofDefault.committed()));
+    }
+
+    private long lagMillis(StandbyState state) {
+        // A time in the future proves nothing.
+        long age = Math.abs(wallMillis.getAsLong() - state.getMarkUnixMillis());
+        return state.getMode() == Mode.PRIMARY ? 0 : age;
+    }
+
+    /** Whether it is a standby that has imported nothing since "default" was promoted by force. */
+    public boolean isLeftBehind() {
+        StandbyState state = stores.standby().committed();
+        Promotion promotion = ofDefault.committed().getPromotion();
+        long imported = state.getImportedUnixSeconds();
+        // Without an import, the mark tells when it has become a standby.
+        long last = imported > 0 ? imported : state.getMarkUnixMillis() / 1000;
+        return state.getMode() == Mode.STANDBY
+                && promotion.getForced()
+                && last <= promotion.getUnixSeconds();
+    }
+
     boolean takesTenants() {
         return stores.level().isAtLeast(Level.LEDGER);
     }
@@ -89,8 +111,7 @@ public final class StandbyStatus {
         StandbyState state = StandbyStore.withIdleTime(status.getState(), ofDefault.committed());
         long now = wallMillis.getAsLong();
         if (state.getMode() != Mode.PRIMARY) {
-            // A time in the future proves nothing.
-            status.setLagMillis(Math.abs(now - state.getMarkUnixMillis()))
+            status.setLagMillis(lagMillis(state))
                     .setFollowing(
                             Math.abs(now - state.getImportedUnixSeconds() * 1000)
                                     < FOLLOWING_MILLIS);

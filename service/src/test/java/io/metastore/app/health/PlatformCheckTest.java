@@ -26,8 +26,7 @@ final class PlatformCheckTest {
                         "data_corruption",
                         "serializable_read",
                         "linearizable_read",
-                        "non_learner",
-                        "progress");
+                        "non_learner", "progress", "tenants");
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.metastore.grpc.interceptor.CertificateUsers;
 import io.metastore.http.gateway.GatewayHandler;
 import io.metastore.http.gateway.GatewayLimits;
 import io.metastore.http.gateway.GatewayMethods;
+import io.metastore.http.health.HealthRoutes;
 import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
 import io.metastore.node.SoloMember;
@@ -159,6 +160,11 @@ final class TenantRouterTest {
         router.route().handler(ClientPipeline.route(clients));
         router.route().handler(new TenantRouter(node, trust, cluster));
         router.route("/who").handler(routing -> routing.response().end(who(routing)));
+        router.route("/health")
+                .handler(
+                        routing ->
+                                routing.response()
+                                        .end(routing.get(HealthRoutes.TENANT, "cluster")));
         router.route("/cookie")
                 .handler(
                         routing ->
@@ -247,6 +253,17 @@ final class TenantRouterTest {
     void default_refuses_a_client_without_a_certificate(String scheme) throws Exception {
         try (RawClient client = withTls(null)) {
             assertThat(get(client, scheme, MEMBERS, "/who")).contains("lead to no tenant");
+        }
+    }
+
+    @Test
+    void checks_of_health_are_about_the_tenant_of_the_connection() throws Exception {
+        try (RawClient byAuthority = withTls(ofTenant);
+                RawClient byName = withTls(null);
+                RawClient cluster = withTls(ofCluster)) {
+            assertThat(get(byAuthority, "https", MEMBERS, "/health")).isEqualTo("acme");
+            assertThat(get(byName, "https", OPEN, "/health")).isEqualTo("open");
+            assertThat(get(cluster, "https", MEMBERS, "/health")).isEqualTo("cluster");
         }
     }
 
