@@ -100,7 +100,9 @@ public record TenantJson(
             double delaysPerSecond,
             double refusalsPerSecond,
             long watchers,
-            long connections) {
+            long connections,
+            int latencyMillis,
+            int waitMillis) {
         static Load of(TenantLoad load) {
             return new Load(
                     rounded(load.getWritesPerSecond()),
@@ -108,7 +110,9 @@ public record TenantJson(
                     rounded(load.getDelaysPerSecond()),
                     rounded(load.getRefusalsPerSecond()),
                     load.getWatchers(),
-                    load.getConnections());
+                    load.getConnections(),
+                    load.getLatencyMillis(),
+                    load.getWaitMillis());
         }
 
         private static double rounded(double rate) {

@@ -1,8 +1,11 @@
 package io.metastore.grpc;
 
 import io.grpc.BindableService;
+import io.grpc.Context;
+import io.grpc.Contexts;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
@@ -10,6 +13,7 @@ import io.grpc.ServerServiceDefinition;
 import io.metastore.api.EtcdError;
 import io.metastore.grpc.interceptor.CallRules;
 import io.metastore.grpc.interceptor.CallSpans;
+import io.metastore.grpc.interceptor.Presented;
 import io.metastore.grpc.transport.GrpcRoute;
 import io.metastore.message.MessageWork;
 import io.metastore.node.Node;
@@ -71,15 +75,11 @@ public final class GrpcMethods {
      */
     public List<ServerServiceDefinition> ofTenant(
             Tenant tenant, Callers callers, CallRules rules, boolean entered) {
-        List<ServerInterceptor> passed =
-                interceptors.stream()
-                        .map(one -> one instanceof CallRules ? rules : one)
-                        .map(
-                                one ->
-                                        one instanceof CallSpans spans
-                                                ? spans.ofTenant(tenant::name)
-                                                : one)
-                        .toList();
+        List<ServerInterceptor> passed = new ArrayList<>(interceptors);
+        passed.replaceAll(one -> one instanceof CallRules ? rules : one);
+        passed.replaceAll(
+                one -> one instanceof CallSpans spans ? spans.ofTenant(tenant::name) : one);
+        passed.add(timing(tenant));
         Map<String, ServerMethodDefinition<?, ?>> own = new HashMap<>();
         for (BindableService service : services(new Calls(callers), tenant)) {
             for (var method : ServerInterceptors.intercept(service, passed).getMethods()) {
@@ -106,6 +106,18 @@ public final class GrpcMethods {
             all.add(chosen.build());
         }
         return all;
+    }
+
+    /** Gives each call a trace that learns how long it waits for the limits of the tenant. */
+    private static ServerInterceptor timing(Tenant tenant) {
+        return new ServerInterceptor() {
+            @Override
+            public <Q, A> ServerCall.Listener<Q> interceptCall(
+                    ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+                Context timed = Presented.traced(tenant.counts().request());
+                return Contexts.interceptCall(timed, call, headers, next);
+            }
+        };
     }
 
     private List<BindableService> services(Calls calls, Tenant tenant) {

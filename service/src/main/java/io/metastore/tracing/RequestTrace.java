@@ -13,4 +13,17 @@ public interface RequestTrace {
     default boolean isOn() {
         return this != NONE;
     }
+
+    /** The same request, whose phases a span wants. */
+    default RequestTrace with(RequestTrace span) {
+        return span;
+    }
+
+    /** The request waits so long for a limit of its tenant. */
+    default void waited(long nanos) {}
+
+    /** A request for keys or leases has taken so long. Returns that time without its waiting. */
+    default long answered(long nanos) {
+        return nanos;
+    }
 }

@@ -133,17 +133,23 @@ final class TenantLimitsIT {
     }
 
     @Test
-    void writes_a_little_above_the_rate_wait() {
-        Client client = add("steady", TenantLimits.newBuilder().setWritesPerSecond(10));
+    void writes_a_little_above_the_rate_wait_and_the_member_does_not_look_slow() {
+        var http = new Http(cluster.member(0));
+        String served = "etcd_server_request_duration_seconds_sum{success=\"true\",type=\"Put\"}";
+        double before = http.metric(served);
+        Client client = add("steady", TenantLimits.newBuilder().setWritesPerSecond(1));
         long start = System.nanoTime();
 
-        for (int i = 0; i < 22; i++) {
+        for (int i = 0; i < 5; i++) {
             client.kv().put(put("k", "v"));
         }
 
-        // Ten are the burst, and the last one need not wait for its own turn.
-        assertThat(Duration.ofNanos(System.nanoTime() - start))
-                .isGreaterThan(Duration.ofSeconds(1));
+        // One is the burst, and the last one need not wait for its own turn.
+        double seconds = (System.nanoTime() - start) / 1e9;
+        double waited = http.metric("metastore_tenant_wait_seconds_total{tenant=\"steady\"}");
+        assertThat(seconds).isGreaterThan(1);
+        assertThat(waited).isPositive();
+        assertThat(http.metric(served) - before).isBetween(0.0, seconds - waited);
     }
 
     @Test

@@ -24,7 +24,7 @@ public final class HttpLatency implements RequestObserver {
     public void answered(Exchange exchange, Route route, long tookNanos) {
         if (DATA.matcher(route.template()).lookingAt()
                 && !WAIT.matcher(exchange.target().query()).find()) {
-            durations.accept(tookNanos);
+            durations.accept(exchange.trace().answered(tookNanos));
         }
     }
 }

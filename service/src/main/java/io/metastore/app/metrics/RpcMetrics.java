@@ -13,8 +13,10 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.LeaseGrpc;
+import io.metastore.grpc.interceptor.Presented;
 import io.metastore.metrics.Buckets;
 import io.metastore.metrics.Meters;
+import io.metastore.tracing.RequestTrace;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.enterprise.inject.spi.Prioritized;
 import java.util.Collection;
@@ -145,6 +147,7 @@ public final class RpcMetrics implements ServerInterceptor, Prioritized {
     private final class CountedCall<Q, S> extends SimpleForwardingServerCall<Q, S> {
         private final RpcCounters counted;
         private final AtomicBoolean handled = new AtomicBoolean();
+        private final RequestTrace trace = Presented.current().origin().trace();
         private final long startNanos;
 
         CountedCall(ServerCall<Q, S> call, RpcCounters counted) {
@@ -165,11 +168,12 @@ public final class RpcMetrics implements ServerInterceptor, Prioritized {
             long nanos = ended(status.getCode());
             String method = getMethodDescriptor().getFullMethodName();
             Outcomes outcomes = requests.get(method);
+            long served = outcomes == null ? nanos : trace.answered(nanos);
             if (outcomes != null && status.isOk()) {
-                outcomes.succeeded().accept(nanos);
-                timing.succeeded().accept(nanos);
+                outcomes.succeeded().accept(served);
+                timing.succeeded().accept(served);
             } else if (outcomes != null) {
-                outcomes.failed().accept(nanos);
+                outcomes.failed().accept(served);
             }
             if (LOG.isDebugEnabled()) {
                 Object remote = getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);

@@ -42,6 +42,8 @@ public final class TenantMetrics {
         add("writes_total", "Its writes at this member.", one -> one.counts().writes());
         add("reads_total", "Its other requests.", one -> one.counts().reads());
         add("delays_total", "Its requests that waited for a limit.", one -> one.counts().delays());
+        add("wait_seconds_total", "How long they waited.", one -> one.counts().waitedSeconds());
+        add("latency_seconds", "Its p99 without waiting.", one -> one.counts().latencySeconds());
         add("refusals_total", "Requests, watchers and connections refused.", Tenant::refusals);
         return text.toString();
     }

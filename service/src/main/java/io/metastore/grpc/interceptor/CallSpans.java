@@ -88,7 +88,7 @@ public final class CallSpans implements ServerInterceptor, Prioritized {
                     }
                 };
         return new SimpleForwardingServerCallListener<>(
-                Contexts.interceptCall(Presented.traced(span).context(), closing, headers, next)) {
+                Contexts.interceptCall(Presented.traced(span), closing, headers, next)) {
             @Override
             public void onCancel() {
                 end(span, Status.CANCELLED);

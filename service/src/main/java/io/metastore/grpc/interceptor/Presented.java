@@ -45,9 +45,10 @@ public record Presented(
                         || headers.containsKey(OwnHeaders.TENANT));
     }
 
-    /** Only a trace. {@link #with} keeps it. */
-    static Presented traced(RequestTrace trace) {
-        return new Presented(Credentials.NONE, new Origin("", "", trace), false, false);
+    /** The context of a call with only a trace. {@link #with} keeps that. */
+    public static Context traced(RequestTrace trace) {
+        var origin = new Origin("", "", current().origin().trace().with(trace));
+        return new Presented(Credentials.NONE, origin, false, false).context();
     }
 
     /** What the client of the current call presented. */

@@ -280,7 +280,7 @@ public final class TenantPacing implements Pacing {
         if (millis == 0) {
             return operation.get();
         }
-        counts.delays.increment();
+        counts.delayed(caller.trace(), TimeUnit.MILLISECONDS.toNanos(millis));
         var due = new CompletableFuture<Void>();
         timer.after(millis, () -> due.complete(null));
         return due.thenComposeAsync(now -> operation.get(), caller.executor());

@@ -87,7 +87,12 @@ public final class TenantProposer implements Proposer {
             return queued.get();
         }
         return Failures.inStage(
-                () -> time.run(CoveredKeys.of(command).expectedNanos(engine), executor, queued));
+                () ->
+                        time.run(
+                                CoveredKeys.of(command).expectedNanos(engine),
+                                executor,
+                                trace,
+                                queued));
     }
 
     private CompletionStage<Message> queue(

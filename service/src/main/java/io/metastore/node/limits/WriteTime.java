@@ -3,6 +3,7 @@ package io.metastore.node.limits;
 import io.metastore.api.EtcdError;
 import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.TaskScheduler;
+import io.metastore.tracing.RequestTrace;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -92,10 +93,14 @@ public final class WriteTime {
      * @param expectedNanos how long it may take, as far as the request shows that
      */
     <T> CompletionStage<T> run(
-            long expectedNanos, Executor executor, Supplier<CompletionStage<T>> write) {
+            long expectedNanos,
+            Executor executor,
+            RequestTrace trace,
+            Supplier<CompletionStage<T>> write) {
         var turn = new CompletableFuture<Long>();
+        long sinceNanos = timer.nanoTime();
         synchronized (this) {
-            waiting.add(new Waiting(expectedNanos, timer.nanoTime(), turn));
+            waiting.add(new Waiting(expectedNanos, sinceNanos, turn));
         }
         admit();
         Function<Long, CompletionStage<T>> start =
@@ -103,8 +108,10 @@ public final class WriteTime {
         if (turn.isDone()) {
             return turn.thenCompose(start);
         }
-        counts.delays.increment();
-        return turn.whenCompleteAsync((nanos, refusal) -> {}, executor).thenCompose(start);
+        return turn.whenCompleteAsync(
+                        (nanos, refusal) -> counts.delayed(trace, timer.nanoTime() - sinceNanos),
+                        executor)
+                .thenCompose(start);
     }
 
     private void ended(long nanos) {

@@ -1,5 +1,6 @@
 package io.metastore.node.runtime;
 
+import java.util.Arrays;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
@@ -40,6 +41,15 @@ public final class DurationCounts {
     /** The count of each bucket. The last bucket has no upper bound. */
     public long[] counts() {
         return Stream.of(counts).mapToLong(LongAdder::sum).toArray();
+    }
+
+    /** Empties the buckets. Returns the bound that a part of them did not exceed, or 0. */
+    public long drain(double part) {
+        long[] taken = Stream.of(counts).mapToLong(LongAdder::sumThenReset).toArray();
+        Arrays.parallelPrefix(taken, Long::sum);
+        long all = taken[taken.length - 1];
+        long doublings = Arrays.stream(taken).filter(within -> within < part * all).count();
+        return all == 0 ? 0 : firstNanos << doublings;
     }
 
     public long totalNanos() {

@@ -81,6 +81,8 @@ final class TenantInfos {
                 .setConnections(one.getConnections() + other.getConnections())
                 .setRequests(one.getRequests() + other.getRequests())
                 .setArrivals(one.getArrivals() + other.getArrivals())
+                .setLatencyMillis(Math.max(one.getLatencyMillis(), other.getLatencyMillis()))
+                .setWaitMillis(Math.max(one.getWaitMillis(), other.getWaitMillis()))
                 .build();
     }
 }

@@ -107,7 +107,7 @@ public final class Exchange {
     }
 
     public void traceWith(RequestTrace sampled) {
-        trace = sampled;
+        trace = trace.with(sampled);
     }
 
     /** Learns where the time of the request goes. */

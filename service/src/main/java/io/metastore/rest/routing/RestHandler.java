@@ -106,7 +106,10 @@ public final class RestHandler implements Handler<RoutingContext> {
         }
         RouteTable.Match match = routes.find(request.method(), path);
         Scope scope = scopes.apply(match.route());
-        exchange.isFor(scope.tenant().isDefault() ? "" : scope.tenant().name());
+        if (!scope.tenant().isDefault()) {
+            exchange.isFor(scope.tenant().name());
+            exchange.traceWith(scope.tenant().counts().request());
+        }
         observe(exchange, match.route());
         Parameters parameters =
                 Parameters.parse(exchange.target().query(), match.route().parameters());

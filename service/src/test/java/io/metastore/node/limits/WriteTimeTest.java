@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.metastore.api.EtcdError;
 import io.metastore.node.ManualTimer;
 import io.metastore.node.TestEnvironment;
+import io.metastore.tracing.RequestTrace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ class WriteTimeTest {
         return time.run(
                         expectedNanos,
                         Runnable::run,
+                        RequestTrace.NONE,
                         () -> {
                             started.add(new CompletableFuture<>());
                             return started.get(started.size() - 1);
