@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import {execFile} from 'node:child_process';
 import {readFile} from 'node:fs/promises';
 import {promisify} from 'node:util';
+import {newPage} from './browser.js';
 import {answer, checkAccessibility, envelope, keyPath, openConsole, sharedMember, test} from './harness.js';
 import {Store} from './store.js';
 
@@ -21,11 +22,12 @@ test('among a thousand tenants, alarms come first, and any other is found', asyn
   const {json} = await addTenant(t, 'model');
   const items = Array.from({length: 1000}, (_, at) => ({...json, name: `t${at}`, sizeBytes: at}));
   Object.assign(items[700], {alarms: ['NOSPACE'], hosts: ['shop.example.com'], authorityNames: ['CN=<img src=x>']});
-  await answer(page, /\/api\/v1\/tenants$/, 200, envelope({items, missing: ['m3']}));
+  await answer(page, /\/api\/v1\/tenants$/, 200, envelope({items, missing: ['m3'], warnings: ['t1 and t2 have authorities in one chain']}));
   await open('tenants');
   const first = name => page.locator('tbody tr').first().getByRole('link', {name, exact: true});
   await first('t700').waitFor();
   await page.getByText('1 tenant has an alarm.').waitFor();
+  await page.getByText('t1 and t2 have authorities in one chain').waitFor();
   await page.getByText('These members have not told theirs: m3').waitFor();
   assert.equal(await page.locator('tbody tr').count(), 50);
   await page.getByRole('link', {name: 'Size'}).click();
@@ -114,4 +116,45 @@ test("a tenant's own users get nothing about the cluster, and no refusals", asyn
     assert.doesNotMatch(await page.locator('body').innerText(), /member|defragment|\bm1\b|Leave/i, name);
   }
   assert.deepEqual(refused, []);
+});
+
+test('the first page sums up the tenants, and is not healthy while one cannot write', async t => {
+  const {page, open} = await openConsole(t);
+  const full = await addTenant(t, 'full', {limits: {quotaBytes: 10_000}});
+  await addTenant(t, 'fine');
+  await assert.rejects(full.store.put('k', 'x'.repeat(20_000)));
+  await open('overview');
+  await page.getByRole('heading', {name: '1 tenant cannot write'}).waitFor();
+  const group = name => page.locator('dt', {hasText: name}).locator('+ dd').getByRole('link');
+  await group('Full').waitFor();
+  assert.deepEqual(await group('Full').allTextContents(), ['full']);
+  assert.deepEqual(await group('No continuous backup').allTextContents(), ['fine', 'full']);
+  await page.getByText('The tenant full is full.').waitFor();
+  await page.getByText('The tenant fine was added.').waitFor();
+  await checkAccessibility(page);
+});
+
+test("a tenant's root sees its limits and its waiting", async t => {
+  const {url: cluster} = await sharedMember();
+  const url = cluster.replace('127.0.0.1', 'slow.localhost');
+  const {page} = await openConsole(t, {url});
+  const slow = await addTenant(t, 'slow', {hosts: ['slow.localhost'], open: true, limits: {quotaBytes: 1 << 20, writesPerSecond: 2}});
+  let writing = true;
+  const writes = (async () => { while (writing) await slow.store.put('k', 'v'); })();
+  await page.goto(`${url}/console/#/overview`);
+  await page.getByRole('heading', {name: 'At a limit'}).waitFor().finally(() => { writing = false; });
+  await writes;
+  await page.getByText(/requests wait for a limit, [1-9]\d* ms on average/).waitFor();
+  await page.getByText('99% of its requests take').waitFor();
+  await page.getByRole('row', {name: /Writes per second.* 2$/}).waitFor();
+});
+
+test('a browser that reaches no tenant gets a page that explains it', async t => {
+  const {url} = await sharedMember();
+  await (await addTenant(t, 'former', {hosts: ['former.localhost'], open: true})).remove();
+  const page = await newPage({});
+  t.after(() => page.close());
+  const response = await page.goto(`${url.replace('127.0.0.1', 'former.localhost')}/console/`);
+  assert.equal(response.status(), 403);
+  await page.getByRole('heading', {name: 'A client certificate is needed'}).waitFor();
 });

@@ -7,7 +7,7 @@
  */
 
 /** From this lag on, the follower is not ready either, and a switch does not begin. */
-const LAG_SECONDS_MAX = 10;
+export const LAG_SECONDS_MAX = 10;
 
 /**
  * @param {{cluster: {standby?: Standby}}|null} status

@@ -3,7 +3,6 @@ import {health} from '../api/health.js';
 import {useEvents, useFigures} from '../api/recent.js';
 import {useSession} from '../api/session.js';
 import {useStore} from '../api/store.js';
-import {entered} from '../api/tenant.js';
 import {t} from '../i18n/text.js';
 import {ContinuousBackup} from '../parts/continuous-backup.js';
 import {State} from '../parts/state.js';
@@ -11,9 +10,10 @@ import {link} from '../routes.js';
 import {Upgrade} from './members/upgrade.js';
 import {Activity} from './overview/activity.js';
 import {Condition} from './overview/condition.js';
-import {EnteredLimits} from './overview/limits.js';
+import {TenantLimits} from './overview/limits.js';
 import {Members} from './overview/members.js';
 import {Storage} from './overview/storage.js';
+import {TenantSummary} from './overview/tenants.js';
 import {Timeline} from './overview/timeline.js';
 
 /** Is the cluster healthy, what does it do, and what has happened to it? */
@@ -28,7 +28,7 @@ export default function Page() {
   return html`<${State} of=${state}>${data => html`
     <${Condition} status=${data} />
     ${data.tenant
-      ? html`<${Storage} status=${data} />${entered && !problem && html`<${EnteredLimits} />`}${backup}`
+      ? html`<${Storage} status=${data} />${status.own && !problem && html`<${TenantLimits} own=${status.own} />`}${backup}`
       : html`<${Cluster} status=${data} problem=${problem} backup=${backup} />`}`}
   <//>`;
 }
@@ -37,9 +37,11 @@ export default function Page() {
 function Cluster({status, problem, backup}) {
   const {figures, problem: noFigures} = useFigures();
   const events = useEvents();
+  const session = useSession();
   return html`
     <${Upgrade} cluster=${status.cluster} />
     <${Members} status=${status} events=${events.items} />
+    ${session.observes && !problem && status.tenantCounts?.all > 0 && html`<${TenantSummary} />`}
     <${Activity} status=${status} figures=${figures} problem=${!problem && noFigures} />
     <${Timeline} ...${events} problem=${!problem && events.problem} />
     ${backup}

@@ -1,5 +1,4 @@
 import {html, useLayoutEffect, useMemo, useRef} from '../lib.js';
-import {get} from '../api/client.js';
 import {health} from '../api/health.js';
 import {useSession} from '../api/session.js';
 import {useStore} from '../api/store.js';
@@ -7,11 +6,11 @@ import {bytes, sentences, t} from '../i18n/text.js';
 import {AsCommand} from '../parts/command.js';
 import {Heading, Notice, Select} from '../parts/controls.js';
 import {nameText} from '../parts/key-name.js';
-import {useRefresh} from '../parts/refresh.js';
-import {Empty, State, useResource} from '../parts/state.js';
+import {Empty, State} from '../parts/state.js';
+import {escaped} from '../parts/unseen.js';
 import {go, link} from '../routes.js';
 import {TenantDetails} from './tenants/details.js';
-import {rate} from './tenants/parts.js';
+import {rate, useTenants} from './tenants/parts.js';
 import {selected, urgency} from './tenants/selection.js';
 import {TenantTable} from './tenants/table.js';
 
@@ -21,9 +20,6 @@ import {TenantTable} from './tenants/table.js';
  */
 
 const PAGE_SIZE = 50;
-
-/** The members tell the load of this time. */
-const REFRESH_MILLIS = 10_000;
 
 const HowToAdd = () => html`<${AsCommand} label=${t('tenants.howToAdd')}
   commands=${{metastore: ['tenant', 'add', 'NAME', '--host=HOST', '--root-password-file=FILE', '--quota=256MiB']}} />`;
@@ -43,10 +39,10 @@ export default function Page({params}) {
 
 /** @param {{view: View, name?: string}} props */
 function Tenants({view, name}) {
-  const all = useResource(signal => get('api/v1/tenants', {}, {signal}));
-  useRefresh(all, REFRESH_MILLIS);
-  /** @param {{items: Tenant[], missing: string[]}} list */
-  const content = ({items, missing}) => html`
+  const all = useTenants();
+  /** @param {{items: Tenant[], missing: string[], warnings?: string[]}} list */
+  const content = ({items, missing, warnings = []}) => html`
+    ${warnings.map(warning => html`<${Notice} tone="warn" title=${escaped(warning)} />`)}
     ${items.length > 0 ? html`<${List} tenants=${items} missing=${missing} view=${view} />` : html`
       <${Empty} title=${t('tenants.none')}><p class="quiet">${t('tenants.noneHint')}</p><${HowToAdd} /><//>`}
     ${name && html`<${TenantDetails} name=${name} tenant=${items.find(tenant => tenant.name === name)}

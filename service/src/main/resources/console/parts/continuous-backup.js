@@ -28,7 +28,7 @@ function condition({ready, readiness, stale, ageSeconds}) {
 
 /** @param {{report: Report}} props */
 const Backup = ({report}) => html`<${Facts} rows=${[
-  [t('continuous.location'), escaped(report.location)],
+  [t('continuous.location'), report.location ? escaped(report.location) : t('continuous.ofAdministrator')],
   [t('continuous.state'), condition(report)],
   [t('continuous.oldest'), point(report.oldest)],
   [t('continuous.newest'), point(report.newest)],

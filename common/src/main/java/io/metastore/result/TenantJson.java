@@ -37,6 +37,7 @@ public record TenantJson(
         String place,
         long generation,
         @Nullable String otherCluster,
+        double lagSeconds,
         @Nullable Load load) {
 
     /** In a request, those that are missing keep their values. */
@@ -102,7 +103,8 @@ public record TenantJson(
             long watchers,
             long connections,
             int latencyMillis,
-            int waitMillis) {
+            int waitMillis,
+            boolean backedUp) {
         static Load of(TenantLoad load) {
             return new Load(
                     rounded(load.getWritesPerSecond()),
@@ -112,7 +114,8 @@ public record TenantJson(
                     load.getWatchers(),
                     load.getConnections(),
                     load.getLatencyMillis(),
-                    load.getWaitMillis());
+                    load.getWaitMillis(),
+                    load.getBackedUp());
         }
 
         private static double rounded(double rate) {
@@ -133,11 +136,12 @@ public record TenantJson(
      *
      * @param missing the members whose load is missing
      */
-    public record TenantList(List<TenantJson> items, List<String> missing) {
+    public record TenantList(List<TenantJson> items, List<String> missing, List<String> warnings) {
         public static TenantList of(ListTenantsResponse response) {
             return new TenantList(
                     response.getTenantsList().stream().map(TenantJson::of).toList(),
-                    response.getMissingList());
+                    response.getMissingList(),
+                    response.getWarningsList());
         }
     }
 
@@ -163,6 +167,7 @@ public record TenantJson(
                 tenant.getPlace().name().toLowerCase(Locale.ROOT),
                 tenant.getGeneration(),
                 tenant.getOtherCluster().isEmpty() ? null : tenant.getOtherCluster(),
+                tenant.getLagMillis() / 1e3,
                 tenant.hasLoad() ? Load.of(tenant.getLoad()) : null);
     }
 }

@@ -70,12 +70,20 @@ public final class TopJson {
     public record TopClient(String user, String address, @Nullable String api, TopLoad load) {}
 
     @JsonInclude(NON_NULL)
-    public record TopPrefix(@Nullable String prefix, @Nullable String prefix64, TopLoad load) {}
+    public record TopPrefix(
+            @Nullable String prefix,
+            @Nullable String prefix64,
+            @Nullable String tenant,
+            TopLoad load) {}
 
     @JsonInclude(NON_NULL)
     @Schema(description = "A range stands for keys that begin with this key.")
     public record TopKey(
-            @Nullable String key, @Nullable String key64, boolean range, TopLoad load) {}
+            @Nullable String key,
+            @Nullable String key64,
+            boolean range,
+            @Nullable String tenant,
+            TopLoad load) {}
 
     public record TopSpace(
             boolean complete,
@@ -148,12 +156,17 @@ public final class TopJson {
     }
 
     private static TopPrefix prefix(TopRow row) {
-        return new TopPrefix(text(row.getKey()), base64(row.getKey()), load(row.getLoad()));
+        return new TopPrefix(
+                text(row.getKey()), base64(row.getKey()), tenant(row), load(row.getLoad()));
     }
 
     private static TopKey key(TopRow row) {
         ByteString key = row.getKey();
-        return new TopKey(text(key), base64(key), row.getRange(), load(row.getLoad()));
+        return new TopKey(text(key), base64(key), row.getRange(), tenant(row), load(row.getLoad()));
+    }
+
+    private static @Nullable String tenant(TopRow row) {
+        return row.getTenant().isEmpty() ? null : row.getTenant();
     }
 
     private static TopPrefixSize prefixSize(PrefixSpace row) {

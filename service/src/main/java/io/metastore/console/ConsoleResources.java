@@ -1,6 +1,7 @@
 package io.metastore.console;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
 import java.net.URI;
@@ -33,6 +34,15 @@ final class ConsoleResources {
             throw new UncheckedIOException(e);
         } catch (URISyntaxException e) {
             throw new IllegalStateException("the program is at " + page, e);
+        }
+    }
+
+    static byte[] read(String name) {
+        try (InputStream file =
+                ConsoleResources.class.getResourceAsStream(DIRECTORY + "/" + name)) {
+            return Objects.requireNonNull(file, name).readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -174,7 +174,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     private void passOn(String name, BackupReport report) {
         Tenant tenant = others.apply(name);
         if (tenant != null) {
-            tenant.member().backupReports().keep(report);
+            tenant.member().backupReports().keep(report, true);
         }
     }
 

@@ -3,6 +3,7 @@ package io.metastore.node;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.tenant.ListRepeatableWritesResponse;
 import io.metastore.api.tenant.TenantLimits;
+import io.metastore.api.tenant.TenantLoad;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.apply.Applier;
 import io.metastore.apply.retries.RetryTable;
@@ -400,6 +401,14 @@ public final class Tenant {
      */
     public long refusals() {
         return counts().refusals() + watches.stats().refusals() + leases.refusals();
+    }
+
+    /** Its load at this member. Not for "default". */
+    public TenantLoad load() {
+        return counts().load()
+                .setWatchers(watches.stats().watchers())
+                .setBackedUp(member.backupReports().isReady())
+                .build();
     }
 
     /** The ID in the headers of its responses. */

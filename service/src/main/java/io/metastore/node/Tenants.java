@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,6 +137,10 @@ public final class Tenants {
 
     public long count(TenantState state) {
         return all().stream().filter(state::isOf).count();
+    }
+
+    public long sumWithDefault(ToLongFunction<Tenant> figure) {
+        return figure.applyAsLong(node.tenant()) + all().stream().mapToLong(figure).sum();
     }
 
     private long worstLagMillis() {
@@ -263,14 +268,7 @@ public final class Tenants {
     /** The load at this member. */
     public TenantLoadsResponse loads() {
         var loads = TenantLoadsResponse.newBuilder();
-        all().forEach(
-                        tenant ->
-                                loads.putLoads(
-                                        tenant.number(),
-                                        tenant.counts()
-                                                .load()
-                                                .setWatchers(tenant.watches().stats().watchers())
-                                                .build()));
+        all().forEach(tenant -> loads.putLoads(tenant.number(), tenant.load()));
         return loads.build();
     }
 
@@ -300,7 +298,9 @@ public final class Tenants {
             }
         }
         if (result.registerChanged()) {
+            Register before = present.register();
             follow();
+            TenantEvents.between(before, register).forEach(this::tell);
         }
     }
 
@@ -367,10 +367,18 @@ public final class Tenants {
         Stores stores = node.stores.ofTenant(record.getNumber(), rows::flushSoon);
         var tenant = new Tenant(node, stores, new TenantScope(node, stores, record, backups));
         tenant.changedIndex = node.stores.engine().appliedIndex();
+        TenantEvents.onAlarm(tenant, this::tell);
         sums.add(tenant);
         limit(tenant);
         tenant.maintenance().compaction().start();
         return tenant;
+    }
+
+    /** The changes in the log that a member reads at its start are old. */
+    private void tell(LogLine event) {
+        if (!node.isRecovering()) {
+            node.environment.events().happened(event);
+        }
     }
 
     /** Beside {@link #follow}, it could bring back old limits, or the timer of a removed tenant. */

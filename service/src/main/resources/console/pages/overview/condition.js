@@ -6,6 +6,7 @@ import {sentences, t} from '../../i18n/text.js';
 import {Icon} from '../../parts/icons.js';
 import {memberText} from '../../parts/key-name.js';
 import {link} from '../../routes.js';
+import {isHeldBack} from '../tenants/selection.js';
 import {percentNearQuota} from './quota.js';
 
 /**
@@ -32,6 +33,8 @@ export function conditionOf(status) {
   if (!leader) {
     return {tone: 'bad', title: t('overview.noLeader'), text: sentences(troubles, t('overview.noLeader.advice', {quorum}))};
   }
+  const blocked = blockedTenants(status);
+  if (blocked?.tone === 'bad') return blocked;
   if (silent.length > 0) {
     return {
       tone: 'warn', title: t('overview.silent', {names: namesOf(silent), count: silent.length}),
@@ -44,6 +47,7 @@ export function conditionOf(status) {
       text: sentences(troubles, spare >= 0 && spareText(spare)), page: session.all ? 'top' : 'members',
     };
   }
+  if (blocked) return blocked;
   const percent = percentNearQuota(status);
   if (percent > 0) {
     return {
@@ -57,7 +61,27 @@ export function conditionOf(status) {
   const standby = standbyOf(status);
   const tone = standby ? toneOf(standby) : 'info';
   if (tone !== 'info') return {tone, title: t('overview.notFollowing'), text: respond};
+  if (isHeldBack(status.own?.load)) return {tone: 'warn', title: t('tenants.mark.limited'), text: t('tenants.about.limited')};
   return {tone: 'good', title: t('overview.healthy'), text: respond};
+}
+
+/**
+ * The tenants that cannot write. In a standby, it is as it should be that they are standbys too.
+ *
+ * @returns {ReturnType<typeof conditionOf>|undefined}
+ */
+function blockedTenants(status) {
+  const {full = 0, standby = 0, left_behind: left = 0, awaiting_data: awaiting = 0} = status.tenantCounts ?? {};
+  const standbys = standbyOf(status) ? 0 : standby;
+  // A standby can be full, too.
+  const count = Math.min(full + standbys + awaiting, status.tenantCounts?.all ?? 0);
+  if (count === 0) return undefined;
+  const text = sentences(
+    left > 0 && t('overview.tenants.left', {count: left}),
+    standbys > left && t('overview.tenants.standby', {count: standbys - left}),
+    full > 0 && t('overview.tenants.full', {count: full}),
+    awaiting > 0 && t('overview.tenants.awaiting', {count: awaiting}));
+  return {tone: left > 0 ? 'bad' : 'warn', title: t('overview.tenants', {count}), text, page: session.observes ? 'tenants' : undefined};
 }
 
 const namesOf = members => new Intl.ListFormat(document.documentElement.lang).format(members.map(memberText));

@@ -2,8 +2,8 @@
 
 /** @typedef {import('../../api/recent.js').ClusterEvent} ClusterEvent */
 
-/** Kinds that come by a schedule, and would hide the others. */
-const ROUTINE = ['compaction', 'backup'];
+/** Kinds that come by a schedule or in large numbers, and would hide the others. */
+const ROUTINE = ['compaction', 'backup', 'tenant-added'];
 
 /**
  * Leaves one row of each routine kind between two other events: the newest, with the number of those before it.

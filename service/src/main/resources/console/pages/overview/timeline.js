@@ -14,7 +14,8 @@ const ROWS = 6;
 /** Kinds that have a text in each language. Others show the line of the log. */
 const TRANSLATED = [
   'leader', 'no-leader', 'member-down', 'member-missing', 'member-back', 'alarm', 'alarm-cleared', 'start', 'compaction',
-  'backup', 'defragmentation', 'level',
+  'backup', 'defragmentation', 'level', 'tenant-added', 'tenant-removed', 'tenant-restored', 'tenant-arrived', 'tenant-left',
+  'tenant-full', 'tenant-writable',
 ];
 
 /** Kinds for which it matters who saw them, because members may disagree or the text names nobody. */
@@ -27,8 +28,9 @@ const TONES = {info: 'quiet', warn: 'warn', error: 'bad'};
 function textOf({kind, message, facts}) {
   if (!TRANSLATED.includes(kind)) return escaped(message);
   const {since, revision, term} = facts;
+  const who = facts.tenant ? t('timeline.tenant', {name: facts.tenant}) : t('timeline.someTenant');
   return t(`timeline.event.${kind}`,
-    {...facts, since: since && clockText(since), revision: Number(revision), term: Number(term), level: facts['cluster-level']});
+    {...facts, who, since: since && clockText(since), revision: Number(revision), term: Number(term), level: facts['cluster-level']});
 }
 
 /**

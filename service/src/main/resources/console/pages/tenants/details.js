@@ -7,10 +7,11 @@ import {Notice, Table} from '../../parts/controls.js';
 import {Dialog} from '../../parts/dialog.js';
 import {Facts} from '../../parts/facts.js';
 import {Name, nameText} from '../../parts/key-name.js';
+import {millisText} from '../../parts/millis.js';
 import {operands} from '../../parts/operands.js';
 import {link} from '../../routes.js';
-import {rate, usedText} from './parts.js';
-import {marksOf} from './selection.js';
+import {backupText, latencyText, rate, usedText} from './parts.js';
+import {isHeldBack, marksOf} from './selection.js';
 
 /**
  * @typedef {import('./selection.js').Tenant} Tenant
@@ -54,10 +55,16 @@ const Ways = ({tenant}) => html`<${Facts} rows=${[
   [t('tenants.clusterId'), html`<span class="mono">${tenant.clusterId}</span>`],
   [t('overview.keys'), number(tenant.keys)],
   [t('overview.revision'), number(tenant.revision)],
+  [t('tenants.column.backup'), backupText(tenant)],
+  [t('tenants.lag'), tenant.lagSeconds > 0 ? duration(tenant.lagSeconds) : null],
 ]} />`;
 
-/** All limits, beside what the tenant uses of them. @param {{tenant: Tenant}} props */
-export function Limits({tenant}) {
+/**
+ * All limits, beside what the tenant uses of them.
+ *
+ * @param {{tenant: Tenant, local?: boolean}} props `local` if the load is that of one member
+ */
+export function Limits({tenant, local = false}) {
   const {limits, load} = tenant;
   /** @type {Limit[]} */
   const rows = [
@@ -82,8 +89,9 @@ export function Limits({tenant}) {
   ];
   return html`<div class="tenant-limits">
     <${Table} label=${t('tenants.limits')} rows=${rows} columns=${columns} />
-    ${load && load.delaysPerSecond + load.refusalsPerSecond > 0 && html`<p class="warn">${t('tenants.held', {
-      delays: rate(load.delaysPerSecond), refusals: rate(load.refusalsPerSecond)})}</p>`}
-    <p class="quiet">${t('tenants.loadHint')}</p>
+    ${load && isHeldBack(load) && html`<p class="warn">${t('tenants.held', {
+      delays: rate(load.delaysPerSecond), refusals: rate(load.refusalsPerSecond), time: millisText(load.waitMillis)})}</p>`}
+    ${Boolean(load?.latencyMillis) && html`<p>${t('tenants.latency', {time: latencyText(tenant)})}</p>`}
+    <p class="quiet">${t(local ? 'tenants.localHint' : 'tenants.loadHint')}</p>
   </div>`;
 }

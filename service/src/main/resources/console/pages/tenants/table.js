@@ -6,12 +6,14 @@ import {Meter, Table} from '../../parts/controls.js';
 import {ActionsTitle} from '../../parts/facts.js';
 import {Icon} from '../../parts/icons.js';
 import {Name} from '../../parts/key-name.js';
+import {millisText} from '../../parts/millis.js';
 import {link} from '../../routes.js';
-import {Marks, rate, usedText} from './parts.js';
+import {Marks, backupText, latencyText, rate, usedText} from './parts.js';
+import {isHeldBack} from './selection.js';
 
 /** @typedef {import('./selection.js').Tenant} Tenant */
 
-/** @type {(keyof import('./selection.js').Load)[]} each has a limit of the same name */
+/** @type {Exclude<keyof import('./selection.js').Load, 'backedUp'>[]} each has a limit of the same name */
 const LOADS = ['writesPerSecond', 'readsPerSecond', 'watchers', 'connections'];
 
 /** One page of tenants. The title of a column sorts by it. @param {{rows: Tenant[], view: import('../tenants.js').View}} props */
@@ -40,6 +42,9 @@ export function TenantTable({rows, view}) {
     ...LOADS.map(name => column(name, ({load, limits}) => html`
       <span class=${load?.[name] ? '' : 'quiet'}>${rate(load?.[name])}</span>
       <small>${t('tenants.limit', {limit: limits[name]})}</small>`, figure)),
+    column('latency', tenant => html`${latencyText(tenant)}${isHeldBack(tenant.load) && html`
+      <small>${t('tenants.waits', {time: millisText(tenant.load?.waitMillis ?? 0)})}</small>`}`, figure),
+    column('backup', backupText, {wide: true}),
     ...(session.all ? [{title: html`<${ActionsTitle} />`, numeric: true, cell: enter}] : []),
   ];
   return html`<div class="tenants"><${Table} label=${t('page.tenants')} rows=${rows} columns=${columns}

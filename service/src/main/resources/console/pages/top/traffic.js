@@ -4,7 +4,7 @@ import {useTenant} from '../../api/tenant.js';
 import {bytes, number, sentences, t} from '../../i18n/text.js';
 import {fromEntry} from '../../parts/bytes.js';
 import {AsCommand} from '../../parts/command.js';
-import {Button, Meter, Notice, Select, Table} from '../../parts/controls.js';
+import {Badge, Button, Meter, Notice, Select, Table} from '../../parts/controls.js';
 import {KeyName, Name, memberText} from '../../parts/key-name.js';
 import {operands} from '../../parts/operands.js';
 import {Empty, State, useResource} from '../../parts/state.js';
@@ -17,7 +17,7 @@ import {More} from './more.js';
  * @typedef {import('../top.js').View} View
  * @typedef {{requests: number, writes: number, bytes: number, events: number}} Load
  * @typedef {{user: string, address: string, api?: string, load: Load}} Client
- * @typedef {{range?: boolean, load: Load}} Keys a key or a prefix
+ * @typedef {{range?: boolean, tenant?: string, load: Load}} Keys a key or a prefix
  * @typedef {{seconds: number, approximate: boolean, total: Load, members: import('./members.js').Member[],
  *   clients: Client[], connections: Client[], prefixes: Keys[], keys: Keys[], cut?: string[]}} Top
  * @typedef {{name: unknown, load: Load, nested?: boolean}} Row
@@ -98,8 +98,9 @@ function Lists({top, view}) {
     const name = fromEntry(row, field);
     const many = field === 'prefix' || row.range;
     const text = html`${name.length > 0 && html`<${KeyName} bytes=${name} />`}${many && html`<span class="mono">*</span>`}`;
-    return {load: row.load, name: name.length > 0 ? html`<a href=${link('top', {...view, prefix: name})}>${text}</a>`
-      : html`${text} <span class="quiet">${t(row.range ? 'top.allKeys' : 'top.noFolder')}</span>`};
+    const shown = name.length > 0 ? html`<a href=${link('top', {...view, prefix: name})}>${text}</a>`
+      : html`${text} <span class="quiet">${t(row.range ? 'top.allKeys' : 'top.noFolder')}</span>`;
+    return {load: row.load, name: html`${row.tenant && html`<${Badge} tone="quiet"><${Name} text=${row.tenant} /><//>${' '}`}${shown}`};
   };
   return html`
     ${missing.length > 0 && html`<${Notice} tone="warn" title=${t('top.incomplete')}>

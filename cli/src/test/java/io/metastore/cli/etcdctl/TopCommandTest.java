@@ -21,6 +21,10 @@ import io.metastore.api.admin.Vitals;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListResponse;
 import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.ListTenantsResponse;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantsGrpc;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -51,8 +55,18 @@ final class TopCommandTest {
                     .build();
 
     private final Admin admin = new Admin();
-    private final CannedServer server = new CannedServer(admin);
+    private final CannedServer server = new CannedServer(admin, new Tenants());
     private final EtcdctlRun script = new EtcdctlRun(server.endpoint()).asMetastore();
+
+    private static final class Tenants extends TenantsGrpc.TenantsImplBase {
+        @Override
+        public void listTenants(
+                ListTenantsRequest request, StreamObserver<ListTenantsResponse> to) {
+            var lost = TenantInfo.newBuilder().setName("acme").setMode("loading");
+            to.onNext(ListTenantsResponse.newBuilder().addTenants(lost).build());
+            to.onCompleted();
+        }
+    }
 
     private static final class Admin extends AdminGrpc.AdminImplBase {
         final List<TopRequest> requests = new CopyOnWriteArrayList<>();
@@ -138,6 +152,7 @@ final class TopCommandTest {
                                  -        -        -       -     -           -  m3 (SILENT)
                         Not counted: m2 runs an older program
                         Not counted: m3 does not respond
+                        Tenants waiting for data (1 of 1): acme
 
                         REQUESTS/S   WRITES/S    BYTES/S   EVENTS/S  CLIENT
                              1,201      1,200      12 MB          0  alice at 10.0.0.7

@@ -1,6 +1,7 @@
 package io.metastore.app.metrics;
 
 import io.metastore.node.Node;
+import io.metastore.node.Tenant;
 import io.metastore.node.maintenance.RecentActivity.Sample;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -44,8 +45,8 @@ public final class FigureSampler implements Supplier<Sample> {
                         (reads - lastReads) / seconds,
                         responses.next(histograms.requests()),
                         syncs.next(List.of(histograms.walFsync())),
-                        node.tenant().watches().stats().watchers(),
-                        node.tenant().leaseCount(),
+                        node.tenants().sumWithDefault(one -> one.watches().stats().watchers()),
+                        node.tenants().sumWithDefault(Tenant::leaseCount),
                         connections.getAsLong(),
                         node.tenant().guards().stateBytes());
         lastNanos = nanos;

@@ -34,6 +34,7 @@ public final class TenantMetrics {
         add("standby", "1 if it is a standby.", one -> TenantState.STANDBY.isOf(one) ? 1 : 0);
         add("awaits_data", "1 until it is loaded.", one -> AWAITING_DATA.isOf(one) ? 1 : 0);
         add("lag_seconds", "Its lag as a standby.", one -> TenantState.lagMillis(one) / 1e3);
+        add("backed_up", "1 if its agent reports here.", one -> one.load().getBackedUp() ? 1 : 0);
         add("watchers", "Its watchers here.", one -> one.watches().stats().watchers());
         add("connections", "Its connections here.", one -> one.counts().connections().get());
         add("connections_limit", "Its limit connections.", one -> one.limits().getConnections());

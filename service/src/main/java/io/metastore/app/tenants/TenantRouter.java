@@ -10,6 +10,7 @@ import io.metastore.api.tenant.TenantPlace;
 import io.metastore.command.TenantRecord;
 import io.metastore.connection.ClientPipeline;
 import io.metastore.connection.TenantConnections;
+import io.metastore.console.ConsoleRoutes;
 import io.metastore.grpc.GrpcMethods;
 import io.metastore.http.health.HealthRoutes;
 import io.metastore.message.VertxInternals;
@@ -342,6 +343,10 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
     private void refuse(RoutingContext routing, Throwable failure) {
         if (ClientPipeline.isGrpc(routing.request())) {
             GrpcMethods.refuse(routing.request(), failure);
+        } else if (failure instanceof EtcdException known
+                && known.error() == EtcdError.TENANT_UNREACHED
+                && ConsoleRoutes.wantsPage(routing)) {
+            ConsoleRoutes.askForCertificate(routing);
         } else {
             cluster.rest().refuse(routing, failure);
         }

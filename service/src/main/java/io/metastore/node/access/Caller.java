@@ -310,7 +310,7 @@ public final class Caller implements Executor {
      */
     public void count(Activity activity) {
         var client = new Client(principal.user(), origin.host(), origin.address(), origin.api());
-        rules.traffic().count(client, activity);
+        rules.traffic().count(client, activity, hasEntered());
     }
 
     /**

@@ -62,7 +62,7 @@ public final class BackupReports {
         return caller.administering(
                 report,
                 () -> {
-                    keep(report);
+                    keep(report, caller.hasEntered());
                     report.getTenantsMap().forEach(tenants);
                     return CompletableFuture.completedStage(
                             ReportBackupResponse.getDefaultInstance());
@@ -87,9 +87,18 @@ public final class BackupReports {
         return response.build();
     }
 
-    public synchronized void keep(BackupReport given) {
+    /** Whether the administrator's agent has told this member lately that its backup is ready. */
+    public boolean isReady() {
+        return own().getReportsList().stream()
+                .filter(one -> one.getAgeMillis() <= STALE.toMillis())
+                .anyMatch(
+                        one -> one.getReport().getReady() && one.getReport().getOfAdministrator());
+    }
+
+    public synchronized void keep(BackupReport given, boolean ofAdministrator) {
         BackupReport report =
                 given.toBuilder()
+                        .setOfAdministrator(ofAdministrator)
                         .clearTenants()
                         .setUnknownFields(UnknownFieldSet.getDefaultInstance())
                         .setLocation(start(given.getLocation()))

@@ -51,20 +51,31 @@ public final class ClusterTimeline {
     }
 
     /**
-     * The events name no key and no client, so everybody who may see the status may see them. Needs
-     * no leader.
+     * The events name no key and no client, so everybody who may see the status may see them. Only
+     * root and observers get the names of tenants. Needs no leader.
      */
     public CompletionStage<Joined> read(Caller caller) {
         return caller.permitted(
                 StatusRequest.getDefaultInstance(),
                 PermissionCheck::signedIn,
-                () -> collect().thenApplyAsync(ClusterTimeline::join, caller.executor()));
+                () -> collect().thenApplyAsync(all -> shown(join(all), caller), caller.executor()));
+    }
+
+    private static Joined shown(Joined all, Caller caller) {
+        List<SeenEvent> nameless = all.events().stream().map(SeenEvent::withoutTenant).toList();
+        return caller.isObserver() ? all : new Joined(nameless, all.missing(), all.cut());
     }
 
     /** What this member tells the others. */
     public TimelineResponse own() {
         var response = TimelineResponse.newBuilder();
-        timeline.entries().forEach(entry -> response.addEvents(event(entry)));
+        for (Timeline.Entry entry : timeline.entries()) {
+            if (entry.line().facts().containsKey("tenant")) {
+                response.addOfTenants(event(entry));
+            } else {
+                response.addEvents(event(entry));
+            }
+        }
         return response.build();
     }
 
@@ -117,7 +128,9 @@ public final class ClusterTimeline {
         for (Told told : all) {
             if (told.timeline() != null) {
                 Map<String, Integer> counts = new HashMap<>();
-                for (TimelineEvent event : told.timeline().getEventsList()) {
+                List<TimelineEvent> own = new ArrayList<>(told.timeline().getEventsList());
+                own.addAll(told.timeline().getOfTenantsList());
+                for (TimelineEvent event : own) {
                     events.add(SeenEvent.of(event, told.member()));
                     if (counts.merge(event.getKind(), 1, Integer::sum)
                             >= Timeline.EVENTS_PER_KIND_MAX) {

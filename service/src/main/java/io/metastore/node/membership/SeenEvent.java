@@ -27,7 +27,8 @@ public record SeenEvent(
     static final long SAME_MILLIS_MAX = 30_000;
 
     /** The facts that tell two events of a kind apart. */
-    private static final List<String> SUBJECT = List.of("member-id", "alarm", "term", "revision");
+    private static final List<String> SUBJECT =
+            List.of("member-id", "alarm", "term", "revision", "tenant");
 
     static SeenEvent of(TimelineEvent event, String member) {
         return new SeenEvent(
@@ -55,6 +56,16 @@ public record SeenEvent(
         }
         Collections.reverse(merged);
         return merged;
+    }
+
+    /** For those who may not list the tenants. */
+    SeenEvent withoutTenant() {
+        String tenant = facts.get("tenant");
+        if (tenant == null) {
+            return this;
+        }
+        String nameless = message.replace("the tenant " + tenant, "a tenant");
+        return new SeenEvent(unixMillis, kind, level, nameless, Map.of(), seenBy);
     }
 
     private List<String> subject() {

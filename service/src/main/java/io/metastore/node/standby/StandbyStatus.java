@@ -148,24 +148,28 @@ public final class StandbyStatus {
                         state -> {
                             if (!recovering.getAsBoolean()) {
                                 events.happened(
-                                        line(state)
+                                        line(state, events.tenant().get())
                                                 .detail("revision", stores.keys().revision())
                                                 .event("standby"));
                             }
                         });
     }
 
-    private static LogLine line(StandbyState state) {
+    private static LogLine line(StandbyState state, String tenant) {
+        String who = tenant.isEmpty() ? "the cluster" : "the tenant " + tenant;
         if (state.getMode() == Mode.LOADING) {
-            return LogLine.info("the cluster loads a copy of " + state.getPrimary());
+            return LogLine.info(who + " loads a copy of " + state.getPrimary());
         }
         if (state.getMode() == Mode.STANDBY) {
-            return LogLine.info("the cluster is a standby of " + state.getPrimary());
+            return LogLine.info(who + " is a standby of " + state.getPrimary());
         }
         return state.getPromotion().getForced()
                 ? LogLine.warn(
-                        "the cluster is the primary by force; what %s has after revision %d is lost"
-                                .formatted(state.getPrimary(), state.getPromotion().getRevision()))
-                : LogLine.info("the cluster is the primary");
+                        "%s is the primary by force; what %s has after revision %d is lost"
+                                .formatted(
+                                        who,
+                                        state.getPrimary(),
+                                        state.getPromotion().getRevision()))
+                : LogLine.info(who + " is the primary");
     }
 }

@@ -6,6 +6,7 @@ import io.metastore.api.tenant.TenantSettings;
 import io.metastore.command.TenantAuthority;
 import io.metastore.command.TenantRecord;
 import io.metastore.node.Tenant;
+import io.metastore.node.TenantState;
 import io.metastore.standby.StandbyStore;
 import io.metastore.tenant.TenantAuthorities;
 import io.metastore.tls.PemFile;
@@ -13,14 +14,14 @@ import java.security.cert.X509Certificate;
 import java.util.Locale;
 
 /** Describes tenants to the administrator. */
-final class TenantInfos {
+public final class TenantInfos {
 
     private TenantInfos() {}
 
     /**
      * @param brief whether to leave out the certificates
      */
-    static TenantInfo.Builder of(Tenant tenant, boolean brief) {
+    public static TenantInfo.Builder of(Tenant tenant, boolean brief) {
         TenantRecord record = tenant.record();
         TenantInfo.Builder info =
                 TenantInfo.newBuilder()
@@ -33,6 +34,7 @@ final class TenantInfos {
                         .setKeys(tenant.keyCount())
                         .setRevision(tenant.revision())
                         .setLeases(tenant.leaseCount())
+                        .setLagMillis(TenantState.lagMillis(tenant))
                         .setAuthEnabled(tenant.hasAuthentication())
                         .setAwaitsData(StandbyStore.awaitsData(tenant.callers().gate().standby()))
                         .setMode(
@@ -83,6 +85,7 @@ final class TenantInfos {
                 .setArrivals(one.getArrivals() + other.getArrivals())
                 .setLatencyMillis(Math.max(one.getLatencyMillis(), other.getLatencyMillis()))
                 .setWaitMillis(Math.max(one.getWaitMillis(), other.getWaitMillis()))
+                .setBackedUp(one.getBackedUp() || other.getBackedUp())
                 .build();
     }
 }

@@ -32,7 +32,7 @@ public final class Measurement {
         this.client = client;
     }
 
-    void add(Client sender, Activity activity) {
+    void add(Client sender, Activity activity, String tenant) {
         if (!client.isEmpty() && !sender.isNamed(client)) {
             return;
         }
@@ -43,8 +43,9 @@ public final class Measurement {
                         (target, amount) -> {
                             if (target.key().startsWith(prefix)) {
                                 ByteString group = Prefixes.of(target.key(), prefix.size());
-                                byKey.merge(target.shortened(), amount, Amount::join);
-                                byPrefix.merge(Target.ofPrefix(group), amount, Amount::join);
+                                byKey.merge(target.shortened().in(tenant), amount, Amount::join);
+                                byPrefix.merge(
+                                        Target.ofPrefix(group).in(tenant), amount, Amount::join);
                             }
                         });
         if (prefix.isEmpty()) {
@@ -99,7 +100,10 @@ public final class Measurement {
     }
 
     private static TopRow.Builder row(Target target) {
-        return TopRow.newBuilder().setKey(target.key()).setRange(target.range());
+        return TopRow.newBuilder()
+                .setKey(target.key())
+                .setRange(target.range())
+                .setTenant(target.tenant());
     }
 
     private static Load load(long[] sums, double seconds) {

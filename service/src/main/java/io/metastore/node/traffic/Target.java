@@ -7,14 +7,15 @@ import io.metastore.api.RangeEnds;
  * The keys that a request is about.
  *
  * @param range whether they are several keys that begin with {@code key}
+ * @param tenant empty for the one that measures
  */
-public record Target(ByteString key, boolean range) {
+public record Target(ByteString key, boolean range, String tenant) {
     public static Target ofKey(ByteString key) {
-        return new Target(key, false);
+        return new Target(key, false, "");
     }
 
     public static Target ofPrefix(ByteString prefix) {
-        return new Target(prefix, true);
+        return new Target(prefix, true, "");
     }
 
     /**
@@ -46,6 +47,10 @@ public record Target(ByteString key, boolean range) {
     }
 
     Target detached() {
-        return new Target(Prefixes.detached(key), range);
+        return new Target(Prefixes.detached(key), range, tenant);
+    }
+
+    Target in(String other) {
+        return new Target(key, range, other);
     }
 }

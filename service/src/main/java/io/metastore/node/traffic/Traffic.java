@@ -43,18 +43,15 @@ public final class Traffic {
         return running.size();
     }
 
-    public void count(Client client, Activity activity) {
-        for (Measurement measurement : running) {
-            measurement.add(client, activity);
-        }
+    /**
+     * @param entered whether it is the administrator, who is one client in all tenants
+     */
+    public void count(Client client, Activity activity, boolean entered) {
+        running.forEach(measurement -> measurement.add(client, activity, ""));
         if (cluster != null && cluster.isMeasured()) {
-            cluster.count(
-                    new Client(
-                            tenant.get() + "/" + client.user(),
-                            client.host(),
-                            client.address(),
-                            client.api()),
-                    activity);
+            String user = entered ? client.user() : tenant.get() + "/" + client.user();
+            var named = new Client(user, client.host(), client.address(), client.api());
+            cluster.running.forEach(measurement -> measurement.add(named, activity, tenant.get()));
         }
     }
 

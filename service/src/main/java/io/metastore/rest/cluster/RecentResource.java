@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.metastore.api.admin.BackupReport;
 import io.metastore.input.Ids;
 import io.metastore.node.Node;
+import io.metastore.node.Tenant;
 import io.metastore.node.maintenance.BackupReports;
 import io.metastore.node.maintenance.RecentActivity;
 import io.metastore.node.membership.SeenEvent;
@@ -17,6 +18,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -72,7 +74,8 @@ public final class RecentResource {
     @Schema(description = "What the agent of a continuous backup has last reported.")
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record ContinuousBackup(
-            String location,
+            @Schema(description = "Empty if a tenant sees the administrator's backup.")
+                    String location,
             @Schema(description = "The first second that can be restored; missing if unknown.")
                     @Nullable String oldest,
             @Schema(description = "The last one; missing if unknown.") @Nullable String newest,
@@ -134,11 +137,20 @@ public final class RecentResource {
                             + " locations for a day. Only for the roles root and metastore-observer.")
     public Uni<ContinuousBackups> listRecentBackups(@Context Call call) {
         return uni(call.tenant().member().backupReports().read(call.caller()))
-                .map(
-                        all ->
-                                new ContinuousBackups(
-                                        all.reports().stream().map(RecentResource::backup).toList(),
-                                        all.missing()));
+                .map(all -> backups(all, call.caller().hasEntered()));
+    }
+
+    /** A tenant does not learn where the administrator keeps its backup. */
+    static ContinuousBackups backups(BackupReports.Joined all, boolean administrator) {
+        List<ContinuousBackup> items = new ArrayList<>();
+        for (ReceivedReport report : all.reports()) {
+            ReceivedReport.Builder shown = report.toBuilder();
+            if (!administrator && report.getReport().getOfAdministrator()) {
+                shown.getReportBuilder().clearLocation().clearReadiness();
+            }
+            items.add(backup(shown.build()));
+        }
+        return new ContinuousBackups(items, all.missing());
     }
 
     static ContinuousBackup backup(ReceivedReport received) {
@@ -175,7 +187,7 @@ public final class RecentResource {
         return new Figures(
                 Ids.text(node.cluster().self()),
                 RecentActivity.SAMPLE_MILLIS,
-                node.tenant().keyCount(),
+                node.tenants().sumWithDefault(Tenant::keyCount),
                 node.tenant().guards().disk().freeBytes(),
                 samples.stream().map(RecentResource::sample).toList());
     }

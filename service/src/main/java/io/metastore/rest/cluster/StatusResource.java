@@ -9,17 +9,23 @@ import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.input.Ids;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
+import io.metastore.node.TenantState;
+import io.metastore.node.tenancy.TenantInfos;
 import io.metastore.rest.cluster.MemberStates.MemberWithState;
 import io.metastore.rest.cluster.MemberStates.Program;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.AtRevision;
 import io.metastore.result.StandbyJson;
+import io.metastore.result.TenantJson;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +44,12 @@ public final class StatusResource {
                             description =
                                     "Missing in the tenant default. Other tenants see no list of members.")
                     @JsonInclude(JsonInclude.Include.NON_NULL)
-                    @Nullable String tenant) {}
+                    @Nullable String tenant,
+            @Schema(description = "For a tenant's root: its limits, and its load at this member.")
+                    @JsonInclude(JsonInclude.Include.NON_NULL)
+                    @Nullable TenantJson own,
+            @Schema(description = "In default: all tenants, and those that cannot write.")
+                    Map<String, Long> tenantCounts) {}
 
     @Schema(description = "While targetLevel is higher than level, an upgrade is not finished.")
     public record ClusterStatus(
@@ -77,10 +88,10 @@ public final class StatusResource {
     @Operation(summary = "The cluster and this member, as far as this member knows.")
     public Uni<AtRevision<Status>> getEnvelopedStatus(@Context Call call) {
         return uni(call.tenant().member().cluster().knownMembers(call.caller()))
-                .map(members -> status(call.tenant(), members));
+                .map(members -> status(call.tenant(), members, call.caller().isObserver()));
     }
 
-    private AtRevision<Status> status(Tenant tenant, List<Member> members) {
+    private AtRevision<Status> status(Tenant tenant, List<Member> members, boolean observer) {
         StatusResponse own = tenant.member().maintenance().status();
         var cluster =
                 new ClusterStatus(
@@ -100,7 +111,20 @@ public final class StatusResource {
                         Math.max(0, tenant.compactRevision()),
                         cluster,
                         member(tenant, own),
-                        tenant.isDefault() ? null : tenant.name()));
+                        tenant.isDefault() ? null : tenant.name(),
+                        tenant.isDefault() || !observer ? null : described(tenant),
+                        tenant.isDefault() ? tenantCounts() : Map.of()));
+    }
+
+    private static TenantJson described(Tenant tenant) {
+        return TenantJson.of(TenantInfos.of(tenant, true).setLoad(tenant.load()).build());
+    }
+
+    private Map<String, Long> tenantCounts() {
+        Map<String, Long> counts = new TreeMap<>(Map.of("all", (long) node.tenants().all().size()));
+        Stream.of(TenantState.values())
+                .forEach(one -> counts.put(one.label(), node.tenants().count(one)));
+        return counts;
     }
 
     private OwnStatus member(Tenant tenant, StatusResponse own) {

@@ -75,6 +75,19 @@ final class BackupReportsTest {
     }
 
     @Test
+    void only_a_recent_report_of_the_administrator_makes_a_tenant_backed_up() {
+        var ready = BackupReport.newBuilder().setReady(true).setOfAdministrator(true).build();
+        first.keep(ready, false);
+        assertThat(first.isReady()).isFalse();
+
+        first.keep(ready, true);
+        assertThat(first.isReady()).isTrue();
+
+        now = now.plus(BackupReports.STALE).plusSeconds(1);
+        assertThat(first.isReady()).isFalse();
+    }
+
+    @Test
     void memory_is_limited_and_the_agent_that_keeps_reporting_stays() {
         for (int i = 0; i < 2 * BackupReports.LOCATIONS_MAX; i++) {
             tell(first, "steady", "x".repeat(5000));

@@ -7,9 +7,39 @@ import io.metastore.node.membership.ClusterTimeline.Told;
 import io.metastore.peer.TimelineEvent;
 import io.metastore.peer.TimelineResponse;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class ClusterTimelineTest {
+    @Test
+    void events_of_tenants_stay_apart_and_can_be_told_without_their_names() {
+        var own = TimelineResponse.newBuilder();
+        for (String name : List.of("acme", "shop")) {
+            own.addOfTenantsBuilder()
+                    .setKind("tenant-left")
+                    .setMessage("the tenant " + name + " has moved away")
+                    .putFacts("tenant", name)
+                    .putFacts("to", "b");
+        }
+
+        var joined =
+                ClusterTimeline.join(
+                        List.of(new Told("m1", own.build()), new Told("m2", own.build())));
+
+        assertThat(joined.events())
+                .extracting(event -> event.facts().get("tenant"))
+                .containsExactlyInAnyOrder("acme", "shop");
+        assertThat(joined.events().get(0).withoutTenant())
+                .isEqualTo(
+                        new SeenEvent(
+                                0,
+                                "tenant-left",
+                                "",
+                                "a tenant has moved away",
+                                Map.of(),
+                                List.of("m1", "m2")));
+    }
+
     @Test
     void silent_members_and_kinds_that_have_reached_their_limit_are_named() {
         var own =

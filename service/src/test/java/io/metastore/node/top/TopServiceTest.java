@@ -84,7 +84,7 @@ final class TopServiceTest {
                         .setValue(ByteString.copyFrom(new byte[bytes]))
                         .build();
         for (int i = 0; i < times; i++) {
-            traffic.count(CLIENT, Activity.ofRequest(put, true));
+            traffic.count(CLIENT, Activity.ofRequest(put, true), false);
         }
     }
 

@@ -18,6 +18,7 @@ import io.metastore.api.etcdserverpb.TxnRequest;
 import io.metastore.api.etcdserverpb.TxnResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,25 @@ final class TrafficTest {
     }
 
     private void put(Client client, String key) {
-        traffic.count(client, Activity.ofRequest(put(key), true));
+        traffic.count(client, Activity.ofRequest(put(key), true), false);
+    }
+
+    @Test
+    void keys_name_their_tenant_and_the_administrator_is_one_client_in_all() {
+        Measurement all = traffic.begin(TopRequest.getDefaultInstance()).orElseThrow();
+
+        for (String name : List.of("acme", "shop")) {
+            var tenant = new Traffic(traffic, () -> name);
+            tenant.count(ALICE, Activity.ofRequest(put("k"), true), true);
+            tenant.count(BOB, Activity.ofRequest(put("k"), true), false);
+        }
+
+        assertThat(all.result(1).getClientsList())
+                .extracting(TopRow::getUser)
+                .containsExactlyInAnyOrder("alice", "acme/bob", "shop/bob");
+        assertThat(all.result(1).getKeysList())
+                .extracting(TopRow::getTenant)
+                .containsExactlyInAnyOrder("acme", "shop");
     }
 
     private static String key(TopRow row) {
@@ -113,10 +132,11 @@ final class TrafficTest {
         var found =
                 ResponseOp.newBuilder().setResponseRange(RangeResponse.newBuilder().addKvs(large));
 
-        traffic.count(ALICE, Activity.ofRequest(txn, true));
+        traffic.count(ALICE, Activity.ofRequest(txn, true), false);
         traffic.count(
                 ALICE,
-                Activity.ofResponse(txn, TxnResponse.newBuilder().addResponses(found).build()));
+                Activity.ofResponse(txn, TxnResponse.newBuilder().addResponses(found).build()),
+                false);
 
         TopResponse top = measurement.result(1);
         assertThat(top.getTotal().getRequests()).isEqualTo(1);

@@ -3,9 +3,11 @@ package io.metastore.rest.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.metastore.node.maintenance.BackupReports;
 import io.metastore.peer.ReceivedReport;
 import io.metastore.rest.RestFixture;
 import io.metastore.rest.cluster.RecentResource.ContinuousBackup;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -50,6 +52,25 @@ final class RecentResourceTest {
                 .isEqualTo(
                         new ContinuousBackup(
                                 "", "1970-01-01T00:00:01Z", null, 0, false, "", 61, true));
+    }
+
+    @Test
+    void a_tenant_sees_the_place_of_its_own_backup_only() {
+        var own = ReceivedReport.newBuilder();
+        own.getReportBuilder().setLocation("own").setReadiness("ok");
+        var other = ReceivedReport.newBuilder();
+        other.getReportBuilder()
+                .setLocation("/vault")
+                .setReadiness("/vault is full")
+                .setOfAdministrator(true);
+        var all = new BackupReports.Joined(List.of(own.build(), other.build()), List.of());
+
+        assertThat(RecentResource.backups(all, false).toString())
+                .contains("own")
+                .doesNotContain("vault");
+        assertThat(RecentResource.backups(all, true).items())
+                .extracting(ContinuousBackup::location)
+                .containsExactly("own", "/vault");
     }
 
     @Test

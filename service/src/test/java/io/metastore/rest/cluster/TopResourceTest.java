@@ -4,6 +4,7 @@ import static io.metastore.rest.RestFixture.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.metastore.log.LogLine;
 import io.metastore.rest.RestFixture;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -121,6 +122,19 @@ final class TopResourceTest {
             }
             assertThat(REST.get("/api/v1/top/space", "Authorization", basic("root")).statusCode())
                     .isEqualTo(200);
+            REST.node()
+                    .membership()
+                    .timeline()
+                    .keep(
+                            LogLine.info("the tenant acme was added")
+                                    .fact("tenant", "acme")
+                                    .event("tenant-added"));
+            String events = "/api/v1/recent/events";
+            assertThat(REST.get(events, "Authorization", basic("root")).body())
+                    .contains("the tenant acme was added");
+            assertThat(REST.get(events, "Authorization", basic("alice")).body())
+                    .contains("a tenant was added")
+                    .doesNotContain("acme");
         } finally {
             REST.send(
                     "PUT",

@@ -5,11 +5,12 @@ import io.metastore.cli.output.Answer;
 import io.metastore.cli.output.GoJson;
 import io.metastore.cli.output.Lines;
 import io.metastore.result.TopJson;
+import java.util.List;
 
 /** A measurement. Its JSON has the fields of the HTTP interface. */
-record TopAnswer(TopResponse message) implements Answer {
+record TopAnswer(TopResponse message, List<String> ofTenants) implements Answer {
     TopText text() {
-        return new TopText(message);
+        return new TopText(message, ofTenants);
     }
 
     @Override

@@ -156,7 +156,7 @@ public final class TopCommand {
 
     private static TopAnswer measure(Invocation call, TopRequest request) {
         Duration takes = MEMBER_TIME.plusMillis(request.getIntervalMillis());
-        return new TopAnswer(send(call, takes, admin -> admin.top(request)));
+        return new TopAnswer(send(call, takes, admin -> admin.top(request)), TenantNotes.ask(call));
     }
 
     private static void space(Invocation call, SpaceRequest request) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A measurement for people. */
-record TopText(TopResponse top) {
+record TopText(TopResponse top, List<String> ofTenants) {
     private static final int LISTS = 3;
 
     /** As many words as fit into 80 columns, or one long word. */
@@ -23,7 +23,7 @@ record TopText(TopResponse top) {
         List<String> lines = new ArrayList<>(summary());
         lines.add("");
         lines.addAll(members.lines());
-        members.notes().forEach(note -> lines.addAll(wrapped(note)));
+        lines.addAll(notes(members));
         // Each list also has an empty line and its headings.
         int rowsMax = Math.max(1, (height - lines.size()) / LISTS - 2);
         for (List<List<String>> list : lists(rowsMax)) {
@@ -37,7 +37,7 @@ record TopText(TopResponse top) {
         var members = new MemberRows(top.getMembersList());
         var text = new StringBuilder(String.join("\n", summary())).append('\n');
         text.append(TextTable.of(members.table(), false));
-        members.notes().forEach(note -> text.append(String.join("\n", wrapped(note))).append('\n'));
+        notes(members).forEach(line -> text.append(line).append('\n'));
         lists(Integer.MAX_VALUE).forEach(list -> text.append(TextTable.of(list, false)));
         return text.toString();
     }
@@ -47,6 +47,16 @@ record TopText(TopResponse top) {
                 "Per second: %s requests, %s writes, %s, %s events"
                         .formatted(row(top.getTotal(), "").toArray());
         return top.getApproximate() ? List.of(total, Cells.APPROXIMATE) : List.of(total);
+    }
+
+    private List<String> notes(MemberRows members) {
+        return Stream.concat(members.notes().stream(), ofTenants.stream())
+                .flatMap(note -> wrapped(note).stream())
+                .toList();
+    }
+
+    private static String tenant(TopRow row) {
+        return row.getTenant().isEmpty() ? "" : "[" + Cells.name(row.getTenant()) + "] ";
     }
 
     private static List<String> wrapped(String note) {
@@ -59,7 +69,7 @@ record TopText(TopResponse top) {
     private List<List<List<String>>> lists(int rowsMax) {
         var prefixes =
                 top.getPrefixesList().stream()
-                        .map(row -> row(row.getLoad(), Cells.prefix(row.getKey())));
+                        .map(row -> row(row.getLoad(), tenant(row) + Cells.prefix(row.getKey())));
         var keys = top.getKeysList().stream().map(row -> row(row.getLoad(), key(row)));
         List<List<String>> clients = clients(rowsMax);
         boolean moreClients = isCut("clients") || top.getClientsCount() > rowsMax;
@@ -118,7 +128,7 @@ record TopText(TopResponse top) {
     }
 
     private static String key(TopRow row) {
-        return Cells.name(row.getKey()) + (row.getRange() ? "*" : "");
+        return tenant(row) + Cells.name(row.getKey()) + (row.getRange() ? "*" : "");
     }
 
     private static List<String> row(Load load, String name) {

@@ -22,7 +22,8 @@ final class ScreenTest {
             top.addConnections(TopRow.newBuilder().setAddress("10.0.0.7:" + i));
         }
 
-        List<String> lines = new Screen(24, 80).fitted(new TopText(top.build()).lines(23));
+        List<String> lines =
+                new Screen(24, 80).fitted(new TopText(top.build(), List.of()).lines(23));
 
         assertThat(lines).hasSizeLessThan(24).allMatch(line -> line.length() < 80);
         assertThat(String.join("\n", lines))

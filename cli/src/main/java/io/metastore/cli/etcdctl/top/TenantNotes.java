@@ -1,0 +1,78 @@
+package io.metastore.cli.etcdctl.top;
+
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.metastore.api.TenantFacts;
+import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantLoad;
+import io.metastore.api.tenant.TenantsGrpc;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.command.RpcErrors;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Sums up the tenants that need attention. */
+final class TenantNotes {
+    private static final int NAMES_MAX = 5;
+
+    /** From this lag on, a follower is not ready. */
+    private static final long BEHIND_MILLIS = 10_000;
+
+    /** The answers of an older program, and to a tenant's own users. */
+    private static final Set<Status.Code> NO_LIST =
+            Set.of(Status.Code.UNIMPLEMENTED, Status.Code.PERMISSION_DENIED);
+
+    private TenantNotes() {}
+
+    /** Waits only briefly, because the measurement matters most when members are stuck. */
+    static List<String> ask(Invocation call) {
+        try {
+            var tenants =
+                    call.client()
+                            .stub(TenantsGrpc::newBlockingStub)
+                            .withDeadlineAfter(2, TimeUnit.SECONDS);
+            return of(
+                    TenantFacts.residents(
+                            tenants.listTenants(ListTenantsRequest.getDefaultInstance())));
+        } catch (StatusRuntimeException e) {
+            String note = "Tenants are not summed up: " + RpcErrors.message(e);
+            return NO_LIST.contains(e.getStatus().getCode()) ? List.of() : List.of(note);
+        }
+    }
+
+    static List<String> of(List<TenantInfo> all) {
+        return Stream.of(
+                        note(all, "full", one -> one.getAlarmsList().contains("NOSPACE")),
+                        note(all, "held back by a limit", one -> isHeldBack(one.getLoad())),
+                        note(
+                                all,
+                                "behind their primary",
+                                one -> one.getLagMillis() >= BEHIND_MILLIS),
+                        note(all, "waiting for data", one -> one.getMode().equals("loading")),
+                        note(
+                                all,
+                                "without a backup",
+                                one -> TenantFacts.isPrimary(one) && !one.getLoad().getBackedUp()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static boolean isHeldBack(TenantLoad load) {
+        return load.getDelaysPerSecond() + load.getRefusalsPerSecond() > 0;
+    }
+
+    private static Optional<String> note(
+            List<TenantInfo> all, String what, Predicate<TenantInfo> is) {
+        List<String> names = all.stream().filter(is).map(TenantInfo::getName).toList();
+        String some = String.join(", ", names.subList(0, Math.min(names.size(), NAMES_MAX)));
+        String note = "Tenants %s (%d of %d): %s".formatted(what, names.size(), all.size(), some);
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(names.size() > NAMES_MAX ? note + ", ..." : note);
+    }
+}
