@@ -41,13 +41,8 @@ public final class HttpRoutes {
         this.variables = variables;
     }
 
-    /** Each route is bound to its path, so gRPC calls never pass through one. */
-    public void mount(Router router) {
-        mount(router, (routing, own) -> own);
-    }
-
     /**
-     * Adds the routes.
+     * Adds the routes. Each is bound to its path, so gRPC calls never pass through one.
      *
      * @param gateways gives a request the gateway of its tenant, from that of "default"
      */

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
@@ -27,46 +28,25 @@ final class TenantSums {
     /** What removed tenants have counted. */
     private final Map<String, Double> ended = new ConcurrentHashMap<>();
 
-    private interface Declaration {
-        void accept(
-                String name,
-                String help,
-                boolean onlyGrows,
-                DoubleSupplier figure,
-                String... labels);
-    }
+    /** Passes the figures that are declared to the member, each as a function has changed it. */
+    private record Changed(Meters member, BiFunction<String, Figure, DoubleSupplier> change)
+            implements Meters {
+        @Override
+        public void register(
+                String name, String help, boolean grows, DoubleSupplier figure, String... labels) {
+            member.register(
+                    name, help, grows, change.apply(name, new Figure(figure, grows)), labels);
+        }
 
-    private static Meters meters(Meters member, Declaration declaration) {
-        return new Meters() {
-            @Override
-            public void register(
-                    String name,
-                    String help,
-                    boolean onlyGrows,
-                    DoubleSupplier figure,
-                    String... labels) {
-                declaration.accept(name, help, onlyGrows, figure, labels);
-            }
-
-            @Override
-            public LongConsumer durations(
-                    String name, String help, Buckets buckets, String... labels) {
-                return member.durations(name, help, buckets, labels);
-            }
-        };
+        @Override
+        public LongConsumer durations(String name, String help, Buckets buckets, String... labels) {
+            return member.durations(name, help, buckets, labels);
+        }
     }
 
     /** The meters for "default". */
     Meters including(Meters member) {
-        return meters(
-                member,
-                (name, help, onlyGrows, figure, labels) ->
-                        member.register(
-                                name,
-                                help,
-                                onlyGrows,
-                                () -> figure.getAsDouble() + sum(name),
-                                labels));
+        return new Changed(member, (name, own) -> () -> own.value().getAsDouble() + sum(name));
     }
 
     private synchronized double sum(String name) {
@@ -80,24 +60,19 @@ final class TenantSums {
 
     void add(Tenant tenant) {
         Map<String, Figure> own = new HashMap<>();
-        tenant.measure(
-                meters(
-                        Meters.NONE,
-                        (name, help, onlyGrows, figure, labels) -> {
-                            if (!NO_SUM.matcher(name).matches()) {
-                                own.put(name, new Figure(figure, onlyGrows));
-                            }
-                        }));
+        BiFunction<String, Figure, DoubleSupplier> keep =
+                (name, figure) -> {
+                    own.put(name, figure);
+                    return figure.value();
+                };
+        tenant.measure(new Changed(Meters.NONE, keep));
+        own.keySet().removeIf(NO_SUM.asMatchPredicate());
         figures.put(tenant, own);
     }
 
     synchronized void remove(Tenant tenant) {
-        Objects.requireNonNull(figures.remove(tenant))
-                .forEach(
-                        (name, figure) -> {
-                            if (figure.onlyGrows()) {
-                                ended.merge(name, figure.value().getAsDouble(), Double::sum);
-                            }
-                        });
+        Map<String, Figure> own = Objects.requireNonNull(figures.remove(tenant));
+        own.values().removeIf(figure -> !figure.onlyGrows());
+        own.forEach((name, figure) -> ended.merge(name, figure.value().getAsDouble(), Double::sum));
     }
 }

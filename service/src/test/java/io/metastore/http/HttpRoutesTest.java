@@ -311,7 +311,7 @@ final class HttpRoutesTest {
                 router -> {
                     router.route().handler(new TransferEncodingHandler());
                     router.route("/metrics").handler(metrics);
-                    routes.mount(router);
+                    routes.mount(router, (routing, own) -> own);
                 });
     }
 

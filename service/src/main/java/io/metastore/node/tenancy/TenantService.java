@@ -280,41 +280,32 @@ public final class TenantService {
                         caller.authored(Command.newBuilder().setTenantChange(change)),
                         caller.executor(),
                         caller.trace())
-                .thenCompose(
-                        response -> {
-                            var outcome = (TenantOutcome) response;
-                            if (!outcome.hasTenant()) {
-                                throw new Rejected(outcome.getRejection(), outcome.getReason());
-                            }
-                            TenantResponse.Builder result =
-                                    TenantResponse.newBuilder()
-                                            .addAllWarnings(removed(gone, outcome.getTenant()));
-                            Tenant tenant =
-                                    node.tenants()
-                                            .present()
-                                            .numbered(outcome.getTenant().getNumber());
-                            if (tenant != null) {
-                                result.setTenant(TenantInfos.of(tenant, false));
-                                if (change.getAction() == Action.ADD
-                                        || change.getSetsHosts()
-                                        || change.getSetsAuthorities()) {
-                                    result.addAllWarnings(
-                                            warnings(
-                                                    tenant.record(),
-                                                    change.getAction() == Action.ADD));
-                                }
-                            }
-                            return spread().thenApplyAsync(
-                                            late -> {
-                                                late.forEach(
-                                                        name ->
-                                                                result.addWarnings(
-                                                                        "the member %s has not confirmed the change yet"
-                                                                                .formatted(name)));
-                                                return result.build();
-                                            },
-                                            caller.executor());
-                        });
+                .thenApply(outcome -> response(change, (TenantOutcome) outcome, gone))
+                .thenCompose(result -> confirmed(result, caller));
+    }
+
+    private TenantResponse.Builder response(
+            TenantChange.Builder change, TenantOutcome outcome, List<TenantRecord> gone) {
+        if (!outcome.hasTenant()) {
+            throw new Rejected(outcome.getRejection(), outcome.getReason());
+        }
+        var result = TenantResponse.newBuilder().addAllWarnings(removed(gone, outcome.getTenant()));
+        Tenant tenant = node.tenants().present().numbered(outcome.getTenant().getNumber());
+        boolean added = change.getAction() == Action.ADD;
+        if (tenant != null && (added || change.getSetsHosts() || change.getSetsAuthorities())) {
+            result.addAllWarnings(warnings(tenant.record(), added));
+        }
+        return tenant == null ? result : result.setTenant(TenantInfos.of(tenant, false));
+    }
+
+    private CompletionStage<TenantResponse> confirmed(
+            TenantResponse.Builder result, Caller caller) {
+        Consumer<String> warn =
+                name ->
+                        result.addWarnings(
+                                "the member " + name + " has not confirmed the change yet");
+        return spread().thenAccept(late -> late.forEach(warn))
+                .thenApplyAsync(warned -> result.build(), caller.executor());
     }
 
     private List<String> removed(List<TenantRecord> gone, TenantRecord changed) {
@@ -427,18 +418,16 @@ public final class TenantService {
                 () ->
                         found(request.getName(), caller)
                                 .thenCompose(tenant -> withLoads(List.of(tenant), caller))
-                                .thenApply(
-                                        list ->
-                                                TenantResponse.newBuilder()
-                                                        .setTenant(list.getTenants(0))
-                                                        .addAllWarnings(list.getWarningsList())
-                                                        .addAllWarnings(
-                                                                list.getMissingList().stream()
-                                                                        .map(
-                                                                                "the load lacks that of the member %s"
-                                                                                        ::formatted)
-                                                                        .toList())
-                                                        .build()));
+                                .thenApply(TenantService::only));
+    }
+
+    private static TenantResponse only(ListTenantsResponse list) {
+        var only = TenantResponse.newBuilder().setTenant(list.getTenants(0));
+        only.addAllWarnings(list.getWarningsList());
+        for (String member : list.getMissingList()) {
+            only.addWarnings("the load lacks that of the member " + member);
+        }
+        return only.build();
     }
 
     private CompletionStage<Tenant> found(String name, Caller caller) {

@@ -10,6 +10,7 @@ import io.metastore.node.Node;
 import io.metastore.node.Tenant;
 import io.metastore.node.maintenance.BackupReports;
 import io.metastore.node.maintenance.RecentActivity;
+import io.metastore.node.membership.ClusterTimeline;
 import io.metastore.node.membership.SeenEvent;
 import io.metastore.peer.ReceivedReport;
 import io.metastore.rest.exchange.Call;
@@ -106,13 +107,12 @@ public final class RecentResource {
                             + " since its start.")
     public Uni<ClusterEvents> listRecentEvents(@Context Call call) {
         node.services().recent().noteEvents();
-        return uni(node.membership().timeline().read(call.caller()))
-                .map(
-                        all ->
-                                new ClusterEvents(
-                                        all.events().stream().map(RecentResource::event).toList(),
-                                        all.missing(),
-                                        all.cut()));
+        return uni(node.membership().timeline().read(call.caller())).map(RecentResource::events);
+    }
+
+    private static ClusterEvents events(ClusterTimeline.Joined all) {
+        var items = all.events().stream().map(RecentResource::event).toList();
+        return new ClusterEvents(items, all.missing(), all.cut());
     }
 
     @GET

@@ -26,7 +26,9 @@ final class PlatformCheckTest {
                         "data_corruption",
                         "serializable_read",
                         "linearizable_read",
-                        "non_learner", "progress", "tenants");
+                        "non_learner",
+                        "progress",
+                        "tenants");
     }
 
     @Test
