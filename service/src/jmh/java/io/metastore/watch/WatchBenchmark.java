@@ -66,7 +66,9 @@ public class WatchBenchmark {
                         new NoHistory(),
                         at -> ResponseHeader.newBuilder().setRevision(at).build(),
                         new WatchPages(new MessageMemory(1 << 20, 0, 0, () -> 0), Runnable::run),
-                        new Random(7), new Budget(() -> Long.MAX_VALUE), WatchTime.FREE);
+                        new Random(7),
+                        new Budget(() -> Long.MAX_VALUE),
+                        WatchTime.FREE);
         hub = new WatchHub(environment, WatchLimits.defaults(), revision);
         switch (audience) {
             case NOBODY -> {}

@@ -130,11 +130,11 @@ final class TenantBuckets {
     static void load(
             BoltReader database, Engine engine, long bumpRevision, ProgressListener progress) {
         var loader = new TenantLoader(engine);
-        List<String> formerHosts = new ArrayList<>();
-        if (database.bucket(HISTORY) != null) {
-            formerHosts.addAll(
-                    read(database, HISTORY, TenantHistory.parser()).getFormerHostsList());
-        }
+        TenantHistory history =
+                database.bucket(HISTORY) == null
+                        ? TenantHistory.getDefaultInstance()
+                        : read(database, HISTORY, TenantHistory.parser());
+        List<String> formerHosts = new ArrayList<>(history.getFormerHostsList());
         for (Stored stored : read(database)) {
             if (stored.tenant().getPlace() == TenantPlace.COPYING) {
                 formerHosts.addAll(stored.tenant().getHostsList());
@@ -144,7 +144,7 @@ final class TenantBuckets {
                         stored.hasData() ? own -> load(stored, own, bumpRevision, progress) : null);
             }
         }
-        loader.end(formerHosts);
+        loader.end(formerHosts, history.getLastNumber());
     }
 
     private static void load(

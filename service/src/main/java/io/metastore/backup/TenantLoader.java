@@ -68,15 +68,19 @@ public final class TenantLoader {
         }
     }
 
-    /** Completes the register with the host names that must not lead to "default". */
-    public void end(List<String> formerHosts) {
+    /**
+     * Completes the register with the host names that must not lead to "default", and the numbers
+     * that have been used.
+     */
+    public void end(List<String> formerHosts, int lastNumber) {
         Register register = store.register();
-        if (register.isUsed() || !formerHosts.isEmpty()) {
+        int used = Math.max(lastNumber, register.history().getLastNumber());
+        if (used > 0 || !formerHosts.isEmpty()) {
             try (WriteBatch batch = engine.begin()) {
                 TenantStore.restore(
                         batch,
                         TenantHistory.newBuilder()
-                                .setLastNumber(Math.max(1, register.history().getLastNumber()))
+                                .setLastNumber(Math.max(1, used))
                                 .addAllFormerHosts(formerHosts)
                                 .build());
                 batch.commit();

@@ -178,7 +178,7 @@ public final class ClusterPoint {
                 lack(AWAITS, "%s (%s)".formatted(tenant.getName(), e.getMessage()));
             }
         }
-        loader.end(roll.getFormerHosts().getValuesList());
+        loader.end(roll.getFormerHosts().getValuesList(), 0);
         engine.flush();
     }
 }
