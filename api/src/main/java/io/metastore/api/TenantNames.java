@@ -49,7 +49,7 @@ public final class TenantNames {
         }
         return host.length() <= HOST_CHARS_MAX && hasLabels(host)
                 ? ""
-                : "is no host name such as acme.store.example.com; leave out the scheme and the port, and use no wildcard";
+                : "is no host name such as acme.store.example.com; leave out the scheme and the port, and use no wildcard or underscore";
     }
 
     private static boolean hasLabels(String name) {

@@ -292,6 +292,9 @@ public final class TenantService {
         var result = TenantResponse.newBuilder().addAllWarnings(removed(gone, outcome.getTenant()));
         Tenant tenant = node.tenants().present().numbered(outcome.getTenant().getNumber());
         boolean added = change.getAction() == Action.ADD;
+        if (change.getAction() == Action.SET && change.getValues().getByHostOnly()) {
+            result.addWarnings("with by-host-only, its clients must use one of its host names");
+        }
         if (tenant != null && (added || change.getSetsHosts() || change.getSetsAuthorities())) {
             result.addAllWarnings(warnings(tenant.record(), added));
         }
