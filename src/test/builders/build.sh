@@ -100,6 +100,16 @@ provide_coredns() {
     if has micromamba; then from_conda coredns-1.8.4 coredns=1.8.4; else from_go kube-dns "$tests/kube/dns" coredns=.; fi
 }
 
+# Patroni, and the clients aetcd for Python and etcd3 for Node.js
+provide_pool-clients() {
+    lock pool-clients-1
+    [[ ! -f $target/complete ]] || return 0
+    python3 -m venv --clear "$target"
+    retry "$target/bin/pip" -q install 'patroni[etcd3,psycopg2-binary]==4.1.0' 'aetcd==1.0.0'
+    retry npm install --silent --prefix "$target" etcd3@1.1.2
+    touch "$target/complete"
+}
+
 # MODULE: a program of src/test/go, such as linearizability or kubeload. It is built anew, into src/test/target
 provide_own() {
     [[ -f $tests/go/${1:-}/go.mod ]] || usage

@@ -67,4 +67,7 @@ test('a standby that needs attention says what to do', async t => {
     await page.getByText(text).waitFor();
     await page.getByRole('heading', {name: 'The standby is not up to date'}).waitFor();
   }
+  await answer(page, /\/api\/v1\/status$/, 200, envelope({...status, own: {place: 'gone', otherCluster: 'b'}}));
+  await open('overview');
+  await page.getByRole('heading', {name: 'This tenant has moved to the cluster b'}).first().waitFor();
 });

@@ -15,9 +15,9 @@ from pathlib import Path
 import objects
 import sites
 from cluster import Setup, output
-from members import Failure, Member
+from members import Failure
 from move import API_SERVER, NAMESPACE, Workload, cache_fills
-from pool import DOMAIN, Pool, running_pool
+from pool import USERS, Pool, name_hosts, running_pool
 from report import Report
 from scenario import Step
 from sites import PATIENCE_SECONDS, expect, until
@@ -38,19 +38,10 @@ STEPS = {
 }
 
 
-def url(pool: Pool, tenant: str) -> str:
-    return f"https://{tenant}.{DOMAIN}:{pool.port}"
-
-
-def access(pool: Pool, tenant: str = "acme") -> list[object]:
-    return ["--endpoints", url(pool, tenant), "--cacert", pool.authority / "ca.crt", "--cert", pool.authority / "client.crt",
-            "--key", pool.authority / "client.key"]
-
-
 @contextlib.contextmanager
 def api_server(pool: Pool) -> Iterator[client.Api]:
     command = ["bash", "-c", API_SERVER, "bash", Path(__file__).parent, Path(sys.argv[2], "kube-apiserver"), pool.directory,
-               url(pool, "acme"), f"--etcd-servers-overrides=/events#{url(pool, 'acme-events')}",
+               pool.url("acme"), f"--etcd-servers-overrides=/events#{pool.url('acme-events')}",
                f"--etcd-cafile={pool.authority}/ca.crt", f"--etcd-certfile={pool.authority}/client.crt",
                f"--etcd-keyfile={pool.authority}/client.key"]
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as shell:
@@ -62,20 +53,10 @@ def api_server(pool: Pool) -> Iterator[client.Api]:
             raise Failure(f"{Step.current}: {failure}") from failure
 
 
-@contextlib.contextmanager
-def beside(pool: Pool, name: str, *command: object) -> Iterator[Member]:
-    process = Member(name, pool.directory, pool.clusters["a"].ports)
-    process.start(command, pool.clusters["a"].environment)
-    try:
-        yield process
-    finally:
-        process.kill()
-
-
 class Moves:
     def __init__(self, pool: Pool, api: client.Api) -> None:
         self.pool, self.api, self.home = pool, api, "a"
-        self.etcdctl = [pool.setup.etcd / "etcdctl", *access(pool), "--command-timeout", "60s", "--dial-timeout", "60s"]
+        self.etcdctl = pool.etcdctl("acme")
         api.create("/api/v1/namespaces", {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
         self.workload = Workload(api)
         self.workload.go_on()
@@ -91,6 +72,9 @@ class Moves:
         expect("the status of the repeated write", status, 200)
         return written["revision"]
 
+    def queue(self) -> list[str]:
+        return output([*self.etcdctl, "get", "--prefix", "deploy/", "--keys-only", "--sort-by", "CREATE"]).split()
+
     def move(self) -> None:
         self.home = OTHER[self.home]
         self.pool.run(*self.pool.moving("acme", "--to", self.home))
@@ -104,21 +88,30 @@ class Moves:
 
     def unnoticed(self, count: int) -> None:
         pool, backup = self.pool, self.pool.directory / "backup"
-        with Step(f"{count} moves fail no call; a lock, a request ID and a backup go along") as step, \
-                beside(pool, "lock", *self.etcdctl, "lock", "--ttl", 20, "deploy") as lock, \
-                beside(pool, "agent", pool.setup.server, "backup", "run", backup, "--interval", "1s", "--work-dir", pool.directory,
-                       *access(pool)) as agent:
+        with Step(f"{count} moves fail no call; a lock, its waiter, a quiet watch, a request ID and a backup go along") as step, \
+                pool.beside("lock", *self.etcdctl, "lock", "--ttl", 20, "deploy") as lock, \
+                pool.beside("watch", *self.etcdctl, "watch", "quiet") as watch, \
+                pool.beside("agent", pool.setup.server, "backup", "run", backup, "--interval", "1s", "--work-dir", pool.directory,
+                       *pool.access("acme")) as agent:
             until("the lock is held", lambda: lock.pid() and "deploy/" in lock.log.read_text())
             until("the backup has a base", lambda: agent.pid() and list(backup.rglob("*base*")))
-            holder, written, cluster_id, begun = lock.log.read_text().strip(), self.write_once(), self.header()["cluster_id"], time.monotonic()
-            for _ in range(count):
-                self.move()
-                expect("the revision of the repeated write", self.write_once(), written)
+            holder, written, header, begun = lock.log.read_text().strip(), self.write_once(), self.header(), time.monotonic()
+            with pool.beside("waiter", *self.etcdctl, "lock", "--ttl", 20, "deploy") as waiter:
+                until("a second client waits", lambda: len(self.queue()) == 2)
+                for _ in range(count):
+                    output([*self.etcdctl, "compaction", self.header()["revision"]])
+                    self.move()
+                    expect("the revision of the repeated write", self.write_once(), written)
+                    header, before = self.header(), header
+                    expect("the cluster ID, and a higher term", (header["cluster_id"], header["raft_term"] > before["raft_term"]),
+                           (before["cluster_id"], True))
+                expect("the holder of the lock", lock.pid() and self.queue()[0], holder)
+                lock.send(signal.SIGINT)
+                until("the waiter has the lock", lambda: waiter.pid() and "deploy/" in waiter.log.read_text())
+            output([*self.etcdctl, "put", "quiet", "awake"])
+            until("the quiet watch has its event", lambda: watch.pid() and "awake" in watch.log.read_text())
             step.note(f"longest pause {self.workload.pause_since(begun):.2f} s")
             expect("failed writes", self.workload.failed, [])
-            header = self.header()
-            expect("the cluster ID", header["cluster_id"], cluster_id)
-            expect("the holder of the lock", lock.pid() and output([*self.etcdctl, "get", "--prefix", "deploy/", "--keys-only"]).strip(), holder)
 
             def spans() -> list[dict[str, int]]:
                 return json.loads(output([pool.setup.server, "backup", "list", backup, "-w", "json"]))["spans"]
@@ -126,9 +119,9 @@ class Moves:
             expect("unbroken spans of the backup", len(spans()), 1)
 
     def consistent(self) -> None:
-        with Step("check consistency finds no fault during moves"), beside(
-                self.pool, "check", self.pool.setup.server, "check", "consistency", "--cluster=false", "--duration", "60s",
-                "--rate", 20, *access(self.pool)) as check:
+        with Step("check consistency finds no fault during moves"), self.pool.beside(
+                "check", self.pool.setup.server, "check", "consistency", "--cluster=false", "--duration", "60s",
+                "--rate", 20, *self.pool.access("acme")) as check:
             while check.running():
                 self.move()
             if "PASS" not in check.log.read_text():
@@ -184,35 +177,6 @@ class Moves:
             leader.await_ready()
             self.move()
 
-    def mistakes(self) -> None:
-        pool, target = self.pool, OTHER[self.home]
-        with Step("a move with too little disk or quota, or with an address command that hangs, leaves the tenant where it is"):
-            small, plain = pool.directory / "small", pool.directory / "plain.yaml"
-            small.mkdir()
-            output(["mount", "-t", "tmpfs", "-o", "size=64k", "tmpfs", small])
-            try:
-                said = pool.run("tenant", "move", "acme", "--to", target, "--work-dir", small, code=1)
-            finally:
-                output(["umount", small])
-            expect("the refusal names the flag", "--work-dir has room for" in said, True)
-            pool.add("filler", "--cluster", target, "--quota", "2GiB", "--overcommit")
-            expect("the refusal names the way out", "--overcommit" in pool.run(*pool.moving("acme", "--to", target), code=1), True)
-            pool.run("tenant", "remove", "filler", "--yes")
-            plain.write_text(json.dumps({"clusters": json.loads(pool.file.read_text())["clusters"], "address": pool.haproxy.client}))
-            said = pool.run(*pool.moving("acme", "--to", target, "--pool", plain, "--address-command", "sleep 600",
-                                         "--address-timeout", "1s"), code=1)
-            expect("the failure names the command", "the address command has not ended within 1 s" in said, True)
-            self.settled()
-
-    def cluster_down(self) -> None:
-        with Step("a cluster that is down blocks only its own tenants"):
-            for member in self.pool.clusters[OTHER[self.home]].members:
-                member.kill()
-            self.workload.go_on()
-            listed = self.pool.run("tenant", "list", code=1)
-            expect("the list names the cluster", f"the cluster {OTHER[self.home]} does not respond" in listed and "acme" in listed, True)
-            expect("a new tenant goes to the other one", f"to the cluster {self.home}" in self.pool.add("late"), True)
-
     def check(self) -> None:
         with Step("each write has had its event, and the API server has listed nothing again"):
             self.workload.check()
@@ -221,26 +185,24 @@ class Moves:
 
 
 def work(setup: Setup, report: Report) -> None:
-    hosts = setup.scratch / "hosts"
-    hosts.write_text(f"127.0.0.1 localhost acme.{DOMAIN} acme-events.{DOMAIN}\n")
-    output(["mount", "--bind", hosts, "/etc/hosts"])
-    with running_pool(setup, report, ("memory", "rocksdb"), 3 if LONG else 1) as pool:
+    name_hosts(setup.scratch, "acme", "acme-events")
+    with running_pool(setup, report, ("memory", "rocksdb"), 3) as pool:
         pool.add("acme")
         pool.add("acme-events", "--cluster", "a")
+        for words in USERS:
+            output([*pool.etcdctl("acme"), *words])
         with api_server(pool) as api:
             moves = Moves(pool, api)
-            moves.events()
             moves.unnoticed(20 if LONG else 2)
-            for step in STEPS if LONG else []:
-                moves.killed(step, abort=False)
-                for role in "source", "target":
-                    moves.leaderless(step, role)
-            for step in list(STEPS)[:4] if LONG else ["yielded"]:
-                moves.killed(step, abort=True)
             if LONG:
+                moves.events()
+                for step in STEPS:
+                    moves.killed(step, abort=False)
+                    for role in "source", "target":
+                        moves.leaderless(step, role)
+                for step in list(STEPS)[:4]:
+                    moves.killed(step, abort=True)
                 moves.consistent()
-            moves.mistakes()
-            moves.cluster_down()
             moves.check()
 
 

@@ -1,4 +1,4 @@
-"""Two clusters with TLS behind a real HAProxy on 127.0.0.1, and the administrator's commands for them."""
+"""Two clusters with TLS, users and default settings behind a real HAProxy on 127.0.0.1, and the administrator's commands for them."""
 
 import contextlib
 import http.client
@@ -15,13 +15,22 @@ from report import Report
 from sites import PATIENCE_SECONDS, until
 
 DOMAIN = "store.test"
+# The name in the certificate client.crt gets the role root.
+USERS = [["user", "add", "root", "--no-password"], ["user", "add", "client", "--no-password"], ["role", "add", "root"],
+         ["user", "grant-role", "root", "root"], ["user", "grant-role", "client", "root"], ["auth", "enable"]]
+
+
+def name_hosts(scratch: Path, *tenants: str) -> None:
+    """Lets the host names of tenants lead to this machine, and no other name anywhere. Needs a mount namespace."""
+    (scratch / "hosts").write_text(f"127.0.0.1 localhost {' '.join(f'{tenant}.{DOMAIN}' for tenant in tenants)}\n")
+    (scratch / "nsswitch.conf").write_text("passwd: files\ngroup: files\nhosts: files\n")
+    for name in "hosts", "nsswitch.conf":
+        output(["mount", "--bind", scratch / name, f"/etc/{name}"])
 
 
 class PoolCluster(Cluster):
     def __init__(self, setup: Setup, report: Report, product: str, name: str, ports: set[int]) -> None:
-        # An election on a busy machine would fail writes, with or without a move.
-        super().__init__(setup, report, product, ["--initial-cluster-token", name, "--proxy-protocol-from", "127.0.0.1",
-                                                  "--watch-progress-notify-interval", "1s", "--election-timeout", 3000], tls=True)
+        super().__init__(setup, report, product, ["--initial-cluster-token", name, "--proxy-protocol-from", "127.0.0.1"], tls=True)
         self.ports = ports
         self.health: dict[Member, str] = {}
 
@@ -55,13 +64,37 @@ class Pool:
             output([self.setup.server, "cert", *kind, "--dir", self.authority])
         (self.authority / "ca.crt").rename(self.authority / "own.crt")
         (self.authority / "ca.crt").write_bytes((self.files / "ca.crt").read_bytes())
-        self.file.write_text(json.dumps({
-            "clusters": {name: {"endpoints": [f"https://{each}" for each in cluster.endpoints()], "health": list(cluster.health.values())}
-                         for name, cluster in self.clusters.items()},
-            "haproxy": {"bind": self.haproxy.client, "map": "tenants.map", "socket": "haproxy.sock", "proxy-protocol": True}}))
+        haproxy = {"bind": self.haproxy.client, "map": "tenants.map", "socket": "haproxy.sock", "proxy-protocol": True}
+        self.file.write_text(f"{self.described()}haproxy: {json.dumps(haproxy)}\n")
         (self.directory / "haproxy.cfg").write_text(output([self.setup.server, "pool", "haproxy", self.file]))
         self.haproxy.start(["/usr/sbin/haproxy", "-f", self.directory / "haproxy.cfg"], self.environment)
         until("HAProxy has its socket", lambda: self.haproxy.pid() and (self.directory / "haproxy.sock").exists())
+
+    def described(self) -> str:
+        """The clusters, as the pool's file has them."""
+        return "clusters:\n" + "".join(
+            f"  {name}:\n    endpoints: {json.dumps([f'https://{each}' for each in cluster.endpoints()])}\n"
+            f"    health: {json.dumps(list(cluster.health.values()))}\n" for name, cluster in self.clusters.items())
+
+    def url(self, tenant: str) -> str:
+        return f"https://{tenant}.{DOMAIN}:{self.port}"
+
+    def access(self, tenant: str) -> list[object]:
+        """The flags of one of the tenant's own clients."""
+        return ["--endpoints", self.url(tenant), "--cacert", self.authority / "ca.crt", "--cert", self.authority / "client.crt",
+                "--key", self.authority / "client.key"]
+
+    def etcdctl(self, tenant: str) -> list[object]:
+        return [self.setup.etcd / "etcdctl", *self.access(tenant), "--command-timeout", "60s", "--dial-timeout", "60s"]
+
+    @contextlib.contextmanager
+    def beside(self, name: str, *command: object) -> Iterator[Member]:
+        process = Member(name, self.directory, self.clusters["a"].ports)
+        process.start(command, self.clusters["a"].environment)
+        try:
+            yield process
+        finally:
+            process.kill()
 
     def launch(self, *words: object) -> subprocess.Popen[str]:
         return subprocess.Popen([str(word) for word in (self.setup.server, *words)], env=self.environment, text=True,
@@ -112,6 +145,8 @@ def running_pool(setup: Setup, report: Report, products: tuple[str, str], member
         try:
             for cluster in a, b:
                 cluster.start(members)
+                for words in USERS:
+                    cluster.etcdctl(*words)
             pool.start()
             yield pool
         except Failure:

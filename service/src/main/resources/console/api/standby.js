@@ -19,6 +19,16 @@ export function standbyOf(status) {
 }
 
 /**
+ * Where the data is, if a move has made this standby.
+ *
+ * @param {{own?: {place: string, otherCluster?: string}}} status
+ * @returns {{place: string, cluster: string}|undefined}
+ */
+export function moveOf({own}) {
+  return own?.otherCluster && own.place !== 'here' ? {place: own.place, cluster: own.otherCluster} : undefined;
+}
+
+/**
  * The most important thing about a standby, which also names its texts. Only `following` needs no attention.
  *
  * @param {Standby} standby

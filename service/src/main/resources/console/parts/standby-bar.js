@@ -1,6 +1,6 @@
 import {html} from '../lib.js';
 import {health} from '../api/health.js';
-import {standbyOf, stateOf, toneOf} from '../api/standby.js';
+import {moveOf, standbyOf, stateOf, toneOf} from '../api/standby.js';
 import {useStore} from '../api/store.js';
 import {bytes, duration, language, t} from '../i18n/text.js';
 import {Notice} from './controls.js';
@@ -13,6 +13,8 @@ export function StandbyBar() {
   const standby = standbyOf(status);
   // An old lag would be taken for the present one.
   if (!standby || problem) return null;
+  const move = moveOf(status);
+  if (move) return html`<${Notice} title=${t(`standby.moved.${move.place}`, move)}><p>${t('standby.copy')}</p><//>`;
   const state = stateOf(standby);
   const primary = html`<span class="mono">${escaped(standby.primary).replaceAll(',', ', ')}</span>`;
   const command = html`<code>metastore standby ${state === 'sealed' ? 'switch' : 'follow'}</code>`;

@@ -2,7 +2,6 @@ package io.metastore.api;
 
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
-import io.metastore.api.tenant.TenantPlace;
 import java.util.List;
 
 /** What follows from a cluster's description of its tenants, for commands and operator alike. */
@@ -16,20 +15,13 @@ public final class TenantFacts {
 
     /** Whether its data counts, and is no copy and no remainder of a move. */
     public static boolean hasTheData(TenantInfo tenant) {
-        return switch (tenant.getPlace()) {
-            case HERE, LEAVING -> true;
-            case ARRIVING -> isPrimary(tenant);
-            default -> false;
-        };
+        return TenantPhase.of(tenant).isHome() || TenantPhase.of(tenant) == TenantPhase.RESTORING;
     }
 
     /** The tenants without those that have moved away, and without the copies of restores. */
     public static List<TenantInfo> residents(ListTenantsResponse listing) {
         return listing.getTenantsList().stream()
-                .filter(
-                        tenant ->
-                                tenant.getPlace() != TenantPlace.GONE
-                                        && !tenant.getName().endsWith(TenantNames.RESTORE))
+                .filter(tenant -> TenantPhase.of(tenant).holdsQuota())
                 .toList();
     }
 

@@ -32,6 +32,17 @@ public final class TenantNames {
                         : "");
     }
 
+    /** Why a tenant cannot be changed during its move. */
+    public static String moving(String name) {
+        return "%s is in a move; finish or abort that with metastore tenant move".formatted(name);
+    }
+
+    /** Why a tenant cannot move beside the copy of its restore. */
+    public static String restoring(String name) {
+        return "%1$s is being restored. If that was interrupted, repeat it, or run metastore tenant remove %1$s%2$s"
+                .formatted(name, RESTORE);
+    }
+
     /** What is wrong with the name of a new tenant; empty if nothing is. */
     public static String problemOfName(String name) {
         if (name.equals(DEFAULT)) {

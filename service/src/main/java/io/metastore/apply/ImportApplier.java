@@ -11,7 +11,6 @@ import io.metastore.command.StandbyOutcome;
 import io.metastore.engine.WriteBatch;
 import io.metastore.feed.Changes;
 import io.metastore.feed.ImportStep;
-import io.metastore.level.Level;
 import io.metastore.mvcc.TimeWriter;
 import io.metastore.mvcc.row.MetaRows;
 import io.metastore.standby.StandbyStore;
@@ -81,10 +80,7 @@ final class ImportApplier {
         ByteString data = parted ? StandbyStore.parts(batch).concat(last) : last;
         try {
             var check =
-                    new ImportCheck(
-                            context.begin(),
-                            stores.standby().applied(),
-                            stores.level().isAtLeast(Level.TENANTS));
+                    new ImportCheck(context.begin(), stores.standby().applied(), stores.level());
             forEachStep(data, check::step);
             check.end();
         } catch (IllegalArgumentException wrong) {
@@ -129,6 +125,7 @@ final class ImportApplier {
             case REPEATABLE ->
                     new RetryTable(batch, context.leaseClockMillis(), stores.retryLimits())
                             .add(step.getRepeatable());
+            case TOKENS -> stores.auth().write(batch).adopt(step.getTokens());
             case STEP_NOT_SET -> throw new IllegalStateException("it was rejected");
         }
     }

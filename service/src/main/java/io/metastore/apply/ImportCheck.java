@@ -8,6 +8,7 @@ import io.metastore.api.mvccpb.Event;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.apply.retries.RetryTable;
 import io.metastore.auth.AuthStore;
+import io.metastore.auth.AuthWriter;
 import io.metastore.engine.EngineException;
 import io.metastore.feed.Access;
 import io.metastore.feed.BaseEnd;
@@ -15,6 +16,8 @@ import io.metastore.feed.Changes;
 import io.metastore.feed.GrantedLease;
 import io.metastore.feed.HistoryRow;
 import io.metastore.feed.ImportStep;
+import io.metastore.level.Level;
+import io.metastore.level.LevelStore;
 import io.metastore.mvcc.WriteTxn;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
@@ -41,7 +44,7 @@ final class ImportCheck {
 
     private final WriteTxn stored;
     private final boolean loading;
-    private final boolean hasLevelOfTenants;
+    private final LevelStore level;
     private final Map<ByteString, Optional<KeyMetadata>> changed = new HashMap<>();
     private byte[] lastRow;
     private long revision;
@@ -53,10 +56,9 @@ final class ImportCheck {
 
     /**
      * @param stored only reads
-     * @param hasLevelOfTenants whether the cluster takes indexes and repeatable writes
      */
-    ImportCheck(WriteTxn stored, StandbyState state, boolean hasLevelOfTenants) {
-        this.hasLevelOfTenants = hasLevelOfTenants;
+    ImportCheck(WriteTxn stored, StandbyState state, LevelStore level) {
+        this.level = level;
         this.stored = stored;
         this.loading = state.getMode() == Mode.LOADING;
         this.lastRow = state.getLastRow().toByteArray();
@@ -72,7 +74,7 @@ final class ImportCheck {
         requireKnown(step);
         require(!ended, "a step follows the last one");
         require(
-                loading || step.hasChanges() || step.hasRepeatable(),
+                loading || step.hasChanges() || step.hasRepeatable() || step.hasTokens(),
                 "the cluster has its first copy already");
         switch (step.getStepCase()) {
             case CHANGES -> changes(step.getChanges());
@@ -80,8 +82,15 @@ final class ImportCheck {
             case END -> base(step.getEnd());
             case START -> requireKnown(step.getStart());
             case REPEATABLE -> {
-                require(hasLevelOfTenants, NEWER);
+                require(level.isAtLeast(Level.TENANTS), NEWER);
                 var unused = RetryTable.responseOf(step.getRepeatable());
+            }
+            case TOKENS -> {
+                require(level.isAtLeast(Level.LEDGER), NEWER);
+                requireKnown(step.getTokens());
+                require(
+                        step.getTokens().getKey().size() == AuthWriter.TOKEN_KEY_BYTES,
+                        "the key of the tokens has another size");
             }
             case STEP_NOT_SET -> require(false, "a step is empty");
         }
@@ -95,7 +104,7 @@ final class ImportCheck {
 
     private void changes(Changes step) {
         requireKnown(step);
-        require(hasLevelOfTenants || !step.hasIndexes(), NEWER);
+        require(!step.hasRoll() && (level.isAtLeast(Level.TENANTS) || !step.hasIndexes()), NEWER);
         requireKnown(step.getIndexes());
         step.getIndexes().getIndexesList().forEach(ImportCheck::requireKnown);
         for (GrantedLease lease : step.getLeasesList()) {

@@ -2,6 +2,7 @@ package io.metastore.apply;
 
 import io.metastore.alarm.AlarmStore;
 import io.metastore.api.TenantNames;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.AuthRoleAddRequest;
@@ -56,14 +57,14 @@ final class TenantApplier {
                                 place(PlaceRules.expected(register, change), change.getValues());
                         case DISCARD -> discard(PlaceRules.expected(register, change));
                         case SET ->
-                                set(
-                                        PlaceRules.staying(TenantRules.whole(register, name), true),
-                                        change);
-                        case REMOVE -> remove(TenantRules.expected(register, name, seed));
+                                set(rules(TenantRules.whole(register, name)).changeable(), change);
+                        case REMOVE ->
+                                remove(
+                                        rules(TenantRules.expected(register, name, seed))
+                                                .removable());
                         case BEGIN_RESTORE ->
                                 beginRestore(
-                                        PlaceRules.staying(
-                                                TenantRules.whole(register, name), false),
+                                        rules(TenantRules.whole(register, name)).restorable(),
                                         seed);
                         case FINISH_RESTORE ->
                                 finishRestore(
@@ -121,19 +122,31 @@ final class TenantApplier {
 
     private TenantRecord place(TenantRecord before, TenantRecord values) {
         Applier.Part part = partOf(before);
-        TenantRecord tenant =
-                PlaceRules.placed(register, before, values, part.stores().standby().applied());
+        TenantRecord tenant = rules(before).placed(register, values);
         if (before.getPlace() == TenantPlace.LEAVING && tenant.getPlace() == TenantPlace.HERE) {
             // Their owners have been kept out.
             new ModeApplier(part.context, part.stores()).renewLeases();
+            if (hasLedger) {
+                // The move that this ends may be about to yield, in the epoch that it has read.
+                StandbyState mode = part.stores().standby().applied();
+                part.stores()
+                        .standby()
+                        .put(
+                                part.context.batch(),
+                                mode.toBuilder().setEpoch((mode.getEpoch() + 2) | 1).build());
+            }
         }
         store.put(batch, tenant);
         return tenant;
     }
 
+    private PlaceRules rules(TenantRecord tenant) {
+        return new PlaceRules(tenant, parts.modeOf(tenant.getNumber()), hasLedger);
+    }
+
     private TenantRecord discard(TenantRecord tenant) {
-        PlaceRules.requireSpare(tenant, partOf(tenant).stores().standby().applied());
-        return remove(tenant);
+        var unused = partOf(tenant);
+        return remove(rules(tenant).spare());
     }
 
     private TenantRecord add(TenantRecord tenant, String rootPassword, boolean awaitsData) {
@@ -202,7 +215,7 @@ final class TenantApplier {
 
     private void end(TenantRecord tenant) {
         parts.end(tenant.getNumber());
-        store.remove(batch, tenant.getNumber());
+        store.remove(batch, tenant.getNumber(), hasLedger && tenant.getPlace() != TenantPlace.HERE);
     }
 
     private TenantRecord beginRestore(TenantRecord tenant, long seed) {

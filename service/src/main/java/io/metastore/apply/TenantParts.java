@@ -2,6 +2,7 @@ package io.metastore.apply;
 
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.command.Command;
 import io.metastore.command.TenantOutcome;
 import io.metastore.datadir.CheckReport.Part;
@@ -57,6 +58,14 @@ final class TenantParts {
                 new TenantApplier(cluster.stores(), batch, this).apply(command.getTenantChange());
         registerChanged |= outcome.hasTenant();
         return new Outcome.Answered(outcome);
+    }
+
+    /** Unlike {@link #partOf}, it writes nothing. */
+    StandbyState modeOf(int number) {
+        Applier applier = appliers.apply(number);
+        return applier == null
+                ? StandbyState.getDefaultInstance()
+                : applier.stores().standby().applied();
     }
 
     /** Null if the tenant has been removed, or was only added by this entry. */

@@ -33,13 +33,18 @@ final class AuthRows {
     static AuthState read(View view) {
         byte[] enabled = view.get(Keyspace.AUTH, ENABLED);
         byte[] revision = view.get(Keyspace.AUTH, REVISION);
-        byte[] tokenKey = view.get(Keyspace.META, TOKEN_KEY);
+
         return new AuthState(
                 enabled != null && enabled.length == 1 && enabled[0] == 1,
                 revision == null ? 1 : ByteBuffer.wrap(revision).getLong(),
                 all(view, USERS, User.parser()),
                 all(view, ROLES, Role.parser()),
-                tokenKey == null ? ByteString.EMPTY : ByteString.copyFrom(tokenKey));
+                tokenKey(view));
+    }
+
+    static ByteString tokenKey(View view) {
+        byte[] key = view.get(Keyspace.META, TOKEN_KEY);
+        return key == null ? ByteString.EMPTY : ByteString.copyFrom(key);
     }
 
     static boolean isValid(String key, ByteString value) {

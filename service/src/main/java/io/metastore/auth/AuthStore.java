@@ -1,6 +1,8 @@
 package io.metastore.auth;
 
 import com.google.protobuf.ByteString;
+import io.metastore.api.tenant.ListRepeatableWritesResponse;
+import io.metastore.api.tenant.Tokens;
 import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import java.util.List;
@@ -42,6 +44,14 @@ public final class AuthStore {
      */
     public long tokenUsedMillis(ByteString token) {
         return TokenRows.usedMillis(engine, token);
+    }
+
+    /** Adds what keeps the tokens of a state valid in another cluster, if it has any. */
+    public static ListRepeatableWritesResponse withTokens(
+            ListRepeatableWritesResponse page, View state) {
+        ByteString key = AuthRows.tokenKey(state);
+        var tokens = Tokens.newBuilder().setKey(key).addAllUses(TokenRows.latest(state));
+        return key.isEmpty() ? page : page.toBuilder().setTokens(tokens).build();
     }
 
     /** Starts the changes of one command. */

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
 import io.metastore.api.authpb.Role;
 import io.metastore.api.authpb.User;
+import io.metastore.api.tenant.Tokens;
 import io.metastore.command.AuthTokenUse;
 import io.metastore.engine.WriteBatch;
 import java.util.HashMap;
@@ -69,6 +70,16 @@ public final class AuthWriter {
             TokenRows.clear(batch);
         }
         store.replace(AuthRows.read(batch));
+    }
+
+    /** Takes over the tokens of a tenant that moves here. */
+    public void adopt(Tokens tokens) {
+        AuthRows.putTokenKey(batch, tokens.getKey());
+        for (Tokens.Use use : tokens.getUsesList()) {
+            var row = AuthTokenUse.newBuilder().setToken(use.getToken());
+            TokenRows.put(batch, row.setUsedUnixMillis(use.getUnixMillis()).build());
+        }
+        replace(before.isEnabled(), before.revision(), tokens.getKey());
     }
 
     /** Sets the key of tokens, unless there is one already. */

@@ -2,7 +2,9 @@ package io.metastore.auth;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import com.google.common.collect.Ordering;
 import com.google.protobuf.ByteString;
+import io.metastore.api.tenant.Tokens;
 import io.metastore.command.AuthTokenUse;
 import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
@@ -11,6 +13,7 @@ import io.metastore.engine.View;
 import io.metastore.engine.WriteBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -21,6 +24,9 @@ import java.util.List;
 final class TokenRows {
     /** Rows that are checked for each one that is written. */
     static final int CHECKED = 8;
+
+    /** So many go along with a tenant. */
+    private static final int MOVED_MAX = 10_000;
 
     private static final ByteString PREFIX = ByteString.copyFromUtf8("auth-token-use/");
     private static final byte[] END = "auth-token-use0".getBytes(US_ASCII);
@@ -37,6 +43,19 @@ final class TokenRows {
         byte[] used = ByteBuffer.allocate(Long.BYTES).putLong(use.getUsedUnixMillis()).array();
         batch.put(Keyspace.META, key, used);
         remove(batch, key, CHECKED, use.getExpiredUnixMillis());
+    }
+
+    static List<Tokens.Use> latest(View view) {
+        List<Tokens.Use> uses = new ArrayList<>();
+        try (Cursor rows = view.scan(Keyspace.META, PREFIX.toByteArray(), END, Direction.FORWARD)) {
+            while (rows.next()) {
+                ByteString token = ByteString.copyFrom(rows.key()).substring(PREFIX.size());
+                long millis = ByteBuffer.wrap(rows.value()).getLong();
+                uses.add(Tokens.Use.newBuilder().setToken(token).setUnixMillis(millis).build());
+            }
+        }
+        return Ordering.from(Comparator.comparingLong(Tokens.Use::getUnixMillis))
+                .greatestOf(uses, MOVED_MAX);
     }
 
     static void clear(WriteBatch batch) {

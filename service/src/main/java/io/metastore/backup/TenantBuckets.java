@@ -3,6 +3,7 @@ package io.metastore.backup;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.bbolt.BoltBucket;
@@ -16,6 +17,7 @@ import io.metastore.engine.Snapshot;
 import io.metastore.engine.TenantSnapshot;
 import io.metastore.jdk.ProgressListener;
 import io.metastore.standby.StandbyStore;
+import io.metastore.tenant.PlaceRules;
 import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantRules;
 import io.metastore.tenant.TenantStore;
@@ -66,16 +68,12 @@ final class TenantBuckets {
             var folder =
                     new Folder(rows, FOLDER + HexFormat.of().toHexDigits(tenant.getNumber()) + "/");
             var own = new TenantSnapshot(cluster, tenant.getNumber());
-            Mode mode = StandbyStore.read(own).getMode();
-            if (mode != Mode.LOADING) {
+            StandbyState mode = StandbyStore.read(own);
+            if (mode.getMode() != Mode.LOADING) {
                 new SnapshotRows(own).writeTo(folder);
             }
-            // The file has no modes, and only the promotion makes it more than a copy.
-            boolean copy = tenant.getPlace() == TenantPlace.ARRIVING && mode != Mode.PRIMARY;
-            write(
-                    folder,
-                    RECORD,
-                    copy ? tenant.toBuilder().setPlace(TenantPlace.COPYING).build() : tenant);
+            TenantPlace place = PlaceRules.phase(tenant, mode).saved();
+            write(folder, RECORD, tenant.toBuilder().setPlace(place).build());
         }
         if (register.isUsed()) {
             write(rows, HISTORY, register.history());

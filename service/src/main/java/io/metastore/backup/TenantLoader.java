@@ -35,7 +35,7 @@ public final class TenantLoader {
 
     /**
      * Adds a tenant, in place of one with that name that could not be loaded. A move that was under
-     * way ends here.
+     * way ends here, unless its target may have taken over.
      *
      * @param data loads its rows; null if it is to await them
      */
@@ -46,13 +46,13 @@ public final class TenantLoader {
                         ? given.getNumber()
                         : store.register().history().getLastNumber() + 1;
         var tenant = given.toBuilder().setNumber(number);
-        if (given.getPlace() != TenantPlace.GONE) {
+        if (given.getPlace() != TenantPlace.GONE && given.getPlace() != TenantPlace.LEAVING) {
             tenant.clearPlace().clearOtherCluster();
         }
         try (WriteBatch batch = engine.begin()) {
             if (failed != null) {
                 // The member deletes its rows.
-                store.remove(batch, failed.getNumber());
+                store.remove(batch, failed.getNumber(), false);
             }
             store.put(batch, tenant.build());
             var rows = new TenantBatch(batch, number);
@@ -65,6 +65,12 @@ public final class TenantLoader {
         }
         if (data != null) {
             data.accept(new TenantEngine(engine, number, () -> {}));
+        }
+        if (given.getPlace() == TenantPlace.LEAVING) {
+            try (WriteBatch batch = new TenantEngine(engine, number, () -> {}).begin()) {
+                StandbyStore.yieldTo(batch, given.getOtherCluster());
+                batch.commit();
+            }
         }
     }
 

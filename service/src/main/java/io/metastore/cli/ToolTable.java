@@ -17,6 +17,7 @@ import io.metastore.cli.tool.snapshot.SnapshotRestoreCommand;
 import io.metastore.cli.tool.snapshot.SnapshotSaveCommand;
 import io.metastore.cli.tool.snapshot.SnapshotStatusCommand;
 import io.metastore.cli.tool.snapshot.TenantRestoreCommand;
+import io.metastore.cli.tool.standby.DrainCommand;
 import io.metastore.cli.tool.standby.MoveCommand;
 import io.metastore.cli.tool.standby.StandbyCommands;
 import io.metastore.cli.tool.tenant.TenantCommands;
@@ -38,7 +39,7 @@ enum ToolTable {
     BACKUP(Start.COPYING, "run"),
     STANDBY(Start.WHOLE, "follow"),
     TENANT(Start.HASHING, ""),
-    POOL(Start.SHORT, ""),
+    POOL(Start.HASHING, ""),
     EXPORT(Start.SHORT, ""),
     CHECK(Start.WHOLE, ""),
     CERT(Start.SHORT, ""),
@@ -73,7 +74,7 @@ enum ToolTable {
             case STANDBY -> StandbyCommands.command();
             case TENANT ->
                     TenantCommands.command(TenantRestoreCommand.command(), MoveCommand.command());
-            case POOL -> PoolCommands.command();
+            case POOL -> PoolCommands.command(DrainCommand.command());
             case EXPORT -> BackupExportCommand.command();
             case CHECK -> CheckCommand.command();
             case CERT -> CertCommand.command();

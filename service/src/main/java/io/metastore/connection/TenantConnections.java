@@ -24,6 +24,11 @@ public final class TenantConnections {
     /** Time in which calls may finish. They may have to wait for a rate first. */
     private static final long FINISHING_MILLIS = 5000;
 
+    /**
+     * Time in which a client learns that it is to leave. Calls that it begins before are served.
+     */
+    private static final long NOTICE_MILLIS = 2000;
+
     private final ClientConnections clients;
     private final Set<Channel> open = ConcurrentHashMap.newKeySet();
 
@@ -154,16 +159,24 @@ public final class TenantConnections {
             ClientConnections.dismiss(channel, FINISHING_MILLIS);
         } else if (context.handler() instanceof Http2ConnectionHandler http2
                 && !http2.connection().goAwaySent()) {
-            var unused =
-                    http2.goAway(
-                            context,
-                            http2.connection().remote().lastStreamCreated(),
-                            Http2Error.NO_ERROR.code(),
-                            Unpooled.EMPTY_BUFFER,
-                            context.newPromise());
-            context.flush();
+            // gRPC repeats only a small call that comes too late for the second notice.
+            goAway(context, http2, Integer.MAX_VALUE);
+            Runnable second =
+                    () -> goAway(context, http2, http2.connection().remote().lastStreamCreated());
+            var unused = channel.eventLoop().schedule(second, NOTICE_MILLIS, TimeUnit.MILLISECONDS);
         }
         dropAfter(channel, FINISHING_MILLIS);
+    }
+
+    private static void goAway(
+            ChannelHandlerContext context, Http2ConnectionHandler http2, int lastStream) {
+        if (context.channel().isActive()) {
+            long code = Http2Error.NO_ERROR.code();
+            var unused =
+                    http2.goAway(
+                            context, lastStream, code, Unpooled.EMPTY_BUFFER, context.newPromise());
+            context.flush();
+        }
     }
 
     /** Closes them at once, with all their calls. */

@@ -1,5 +1,6 @@
 package io.metastore.copy;
 
+import com.google.common.collect.Range;
 import io.metastore.text.ControlCharacters;
 import io.metastore.text.Reasons;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The log of a command that keeps running. Any thread. */
 public final class AgentLog {
@@ -21,6 +23,9 @@ public final class AgentLog {
     private final AtomicLong failures = new AtomicLong();
     private final Set<String> logged = new HashSet<>();
     private long loggedSinceMillis;
+
+    /** The times of the first and the last failure since there was progress; null without one. */
+    private @Nullable Range<Long> failing;
 
     public AgentLog(Host host, Consumer<String> lines) {
         this.host = host;
@@ -48,6 +53,8 @@ public final class AgentLog {
             throw cancelled;
         }
         failures.incrementAndGet();
+        Range<Long> now = Range.singleton(host.steadyMillis());
+        failing = failing == null ? now : failing.span(now);
         String message = "cannot %s: %s".formatted(doing, reason(failure));
         if (host.steadyMillis() - loggedSinceMillis > REPEAT_MILLIS) {
             logged.clear();
@@ -56,6 +63,15 @@ public final class AgentLog {
         if (logged.add(message)) {
             log(message);
         }
+    }
+
+    public synchronized void progressed() {
+        failing = null;
+    }
+
+    /** The time from the first failure after {@link #progressed} to the last one. */
+    public synchronized long failingMillis() {
+        return failing == null ? 0 : failing.upperEndpoint() - failing.lowerEndpoint();
     }
 
     public static String reason(Exception failure) {

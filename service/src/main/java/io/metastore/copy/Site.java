@@ -11,8 +11,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.metastore.api.EtcdError;
 import io.metastore.api.OwnHeaders;
-import io.metastore.api.TenantFacts;
-import io.metastore.api.TenantNames;
+import io.metastore.api.TenantPhase;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
@@ -281,7 +280,7 @@ public final class Site implements AutoCloseable {
 
     /** Whether it is a tenant with its data, and no copy of one. */
     public static boolean isResident(TenantInfo tenant) {
-        return TenantFacts.hasTheData(tenant) && !tenant.getName().endsWith(TenantNames.RESTORE);
+        return TenantPhase.of(tenant).isHome();
     }
 
     /** It is empty in etcd, in an older MetaStore, and for the client of a tenant. */

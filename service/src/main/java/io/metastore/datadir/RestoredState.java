@@ -3,6 +3,7 @@ package io.metastore.datadir;
 import io.metastore.alarm.AlarmStore;
 import io.metastore.api.etcdserverpb.AlarmMember;
 import io.metastore.api.etcdserverpb.AlarmType;
+import io.metastore.api.tenant.TenantPlace;
 import io.metastore.command.TenantRecord;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Keyspace;
@@ -21,6 +22,7 @@ import java.util.List;
  * @param alarms the types of the alarms that are raised
  * @param tenants how many there are besides "default", which the other figures are about
  * @param awaiting the names of those that have no data
+ * @param leaving the names of those that another cluster may have taken over
  */
 public record RestoredState(
         long revision,
@@ -28,7 +30,8 @@ public record RestoredState(
         long keys,
         List<AlarmType> alarms,
         int tenants,
-        List<String> awaiting) {
+        List<String> awaiting,
+        List<String> leaving) {
     public RestoredState {
         alarms = List.copyOf(alarms);
     }
@@ -45,7 +48,11 @@ public record RestoredState(
                         .sorted()
                         .toList(),
                 TenantStore.read(engine).all().size(),
-                awaiting(engine));
+                awaiting(engine),
+                TenantStore.read(engine).all().stream()
+                        .filter(tenant -> tenant.getPlace() == TenantPlace.LEAVING)
+                        .map(TenantRecord::getName)
+                        .toList());
     }
 
     static List<String> awaiting(Engine engine) {

@@ -1,5 +1,6 @@
 package io.metastore.node;
 
+import io.metastore.api.TenantPhase;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.tenant.ListRepeatableWritesResponse;
 import io.metastore.api.tenant.TenantLimits;
@@ -7,9 +8,11 @@ import io.metastore.api.tenant.TenantLoad;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.apply.Applier;
 import io.metastore.apply.retries.RetryTable;
+import io.metastore.auth.AuthStore;
 import io.metastore.command.TenantRecord;
 import io.metastore.engine.Snapshot;
 import io.metastore.lease.LeaseStore;
+import io.metastore.level.Level;
 import io.metastore.metrics.Buckets;
 import io.metastore.metrics.Meters;
 import io.metastore.node.access.Caller;
@@ -62,6 +65,7 @@ import io.metastore.node.standby.StandbyService;
 import io.metastore.node.standby.StandbyStatus;
 import io.metastore.node.state.Stores;
 import io.metastore.node.top.SpaceService;
+import io.metastore.tenant.PlaceRules;
 import io.metastore.turns.Budget;
 import io.metastore.watch.WatchEnvironment;
 import io.metastore.watch.WatchHub;
@@ -134,7 +138,8 @@ public final class Tenant {
                         clusterId(),
                         settings.identity().memberId(),
                         log.leadership(),
-                        stores.keys()::revision);
+                        stores.keys()::revision,
+                        this::generation);
         gate = scope.gate;
         var alarms =
                 new Alarms(
@@ -201,7 +206,16 @@ public final class Tenant {
     private boolean isLedFromHere() {
         return node.leadership().isSelf()
                 && stores.standby().committed().getMode() == Mode.PRIMARY
-                && record().getPlace() != TenantPlace.LEAVING;
+                && phase() != TenantPhase.LEAVING;
+    }
+
+    /** Below level 8, some members would not count it, and their terms would seem old. */
+    private long generation() {
+        return node.stores.level().isAtLeast(Level.LEDGER) ? record().getGeneration() : 0;
+    }
+
+    public TenantPhase phase() {
+        return PlaceRules.phase(record(), stores.standby().committed());
     }
 
     /** Until a move ends, its copy must be told from the source, which has the same cluster ID. */
@@ -483,7 +497,8 @@ public final class Tenant {
     /** A page of the writes that it remembers for {@link #repeatableWrites}. Blocks. */
     public ListRepeatableWritesResponse rememberedWrites(long from) {
         try (Snapshot state = stores.engine().snapshot()) {
-            return RetryTable.page(state, from, LeaseStore.clockMillis(state));
+            var page = RetryTable.page(state, from, LeaseStore.clockMillis(state));
+            return page.getMore() ? page : AuthStore.withTokens(page, state);
         }
     }
 

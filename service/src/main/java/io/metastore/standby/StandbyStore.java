@@ -81,6 +81,12 @@ public final class StandbyStore {
         batch.put(Keyspace.META, STATE, AWAITING.toByteArray());
     }
 
+    /** Gives a tenant from a snapshot the mode that it had in the last step of its move. */
+    public static void yieldTo(WriteBatch batch, String cluster) {
+        var state = StandbyState.newBuilder().setMode(Mode.STANDBY).setYielded(true);
+        batch.put(Keyspace.META, STATE, state.setPrimary(cluster).build().toByteArray());
+    }
+
     /** Reloads the mode after the state of the engine was replaced. */
     public void reload() {
         applied = read(engine);

@@ -1,6 +1,7 @@
 package io.metastore.tenant;
 
 import io.metastore.api.TenantNames;
+import io.metastore.api.TenantPhase;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.tenant.TenantPlace;
@@ -10,11 +11,22 @@ import io.metastore.command.TenantRecord;
 import io.metastore.tenant.TenantRules.Rejected;
 
 /**
- * Which steps of a move a cluster takes. Only the modes and epochs of a standby prevent two
+ * What the phase of one tenant allows. Only the modes and epochs of a standby prevent two
  * primaries; these rules keep the place from contradicting the mode (docs/pools.md).
+ *
+ * @param strict false below level 8, where a source does not count as moving before it leaves, and
+ *     any tenant can be removed
  */
-public final class PlaceRules {
-    private PlaceRules() {}
+public record PlaceRules(TenantRecord tenant, StandbyState mode, boolean strict) {
+    public static TenantPhase phase(TenantRecord tenant, StandbyState mode) {
+        boolean moves = !tenant.getOtherCluster().isEmpty();
+        return TenantPhase.of(tenant.getName(), tenant.getPlace(), moves, mode.getMode().name());
+    }
+
+    private TenantPhase phase() {
+        TenantPhase phase = phase(tenant, mode);
+        return phase == TenantPhase.SENDING && !strict ? TenantPhase.SERVING : phase;
+    }
 
     /** The tenant, if it is as the sender of the change has seen it. */
     public static TenantRecord expected(Register register, TenantChange change) {
@@ -28,30 +40,36 @@ public final class PlaceRules {
         return tenant;
     }
 
-    public static TenantRecord placed(
-            Register register, TenantRecord before, TenantRecord values, StandbyState mode) {
-        TenantPlace from = before.getPlace();
-        boolean primary = mode.getMode() == Mode.PRIMARY;
-        boolean atSource = from == TenantPlace.HERE || from == TenantPlace.LEAVING;
+    /** The record after a step of a move. */
+    public TenantRecord placed(Register register, TenantRecord values) {
+        TenantPhase from = phase();
+        boolean begins =
+                values.getPlace() == TenantPlace.LEAVING
+                        || (strict
+                                && values.getPlace() == TenantPlace.HERE
+                                && !values.getOtherCluster().isEmpty());
+        require(
+                !begins || register.named(tenant.getName() + TenantNames.RESTORE) == null,
+                TenantNames.restoring(tenant.getName()));
+        boolean here = tenant.getPlace() == TenantPlace.HERE;
         boolean allowed =
                 switch (values.getPlace()) {
-                    case ARRIVING -> from == TenantPlace.COPYING && mode.getMode() == Mode.STANDBY;
+                    case ARRIVING -> from == TenantPhase.COPYING && mode.getMode() == Mode.STANDBY;
                     case LEAVING ->
-                            from == TenantPlace.HERE
-                                    && register.named(before.getName() + TenantNames.RESTORE)
-                                            == null;
+                            strict ? from.is(TenantPhase.SERVING, TenantPhase.SENDING) : here;
                     case HERE ->
-                            atSource ? primary : from == TenantPlace.ARRIVING && hasArrived(mode);
-                    case GONE -> atSource && mode.getYielded();
+                            from.is(TenantPhase.SERVING, TenantPhase.SENDING, TenantPhase.LEAVING)
+                                    || hasArrived();
+                    case GONE -> (here || from == TenantPhase.YIELDED) && mode.getYielded();
                     case COPYING, UNRECOGNIZED -> false;
                 };
         require(
                 allowed
-                        && !TenantRules.isCopy(before)
-                        && values.getGeneration() >= before.getGeneration(),
-                "%s cannot become %s: it is %s in the mode %s, or is being restored"
-                        .formatted(before.getName(), values.getPlace(), from, mode.getMode()));
-        return before.toBuilder()
+                        && from != TenantPhase.RESTORING
+                        && values.getGeneration() >= tenant.getGeneration(),
+                "%s cannot become %s: it is %s"
+                        .formatted(tenant.getName(), values.getPlace(), from));
+        return tenant.toBuilder()
                 .setPlace(values.getPlace())
                 .setGeneration(values.getGeneration())
                 .setOtherCluster(values.getOtherCluster())
@@ -59,31 +77,43 @@ public final class PlaceRules {
                 .build();
     }
 
-    private static boolean hasArrived(StandbyState mode) {
-        return mode.getMode() == Mode.PRIMARY && mode.hasPromotion();
+    private boolean hasArrived() {
+        return phase() == TenantPhase.ARRIVED && (strict || mode.hasPromotion());
     }
 
     /** Throws if the cluster may have writes of the tenant that no other one has. */
-    public static void requireSpare(TenantRecord tenant, StandbyState mode) {
+    public TenantRecord spare() {
+        boolean promoted = mode.getMode() == Mode.PRIMARY && mode.hasPromotion();
         require(
                 tenant.getPlace() != TenantPlace.HERE
                         && tenant.getPlace() != TenantPlace.LEAVING
-                        && !hasArrived(mode),
+                        && !promoted
+                        && !hasArrived(),
                 "this cluster is the primary of " + tenant.getName());
+        return tenant;
     }
 
-    /** Throws if a change of the tenant would be lost, because its data is leaving or is a copy. */
-    public static TenantRecord staying(TenantRecord tenant, boolean copyToo) {
-        TenantPlace place = tenant.getPlace();
+    /** Throws if a change of its settings would be lost. */
+    public TenantRecord changeable() {
+        return unlessMoving(
+                !phase().is(TenantPhase.LEAVING, TenantPhase.YIELDED, TenantPhase.GONE));
+    }
+
+    public TenantRecord restorable() {
+        return unlessMoving(phase().isSettled());
+    }
+
+    public TenantRecord removable() {
+        return unlessMoving(!strict || phase().isRemovable());
+    }
+
+    private TenantRecord unlessMoving(boolean allowed) {
         require(
-                place == TenantPlace.HERE
-                        || (copyToo
-                                && (place == TenantPlace.COPYING || place == TenantPlace.ARRIVING)),
-                place == TenantPlace.GONE
+                allowed,
+                phase() == TenantPhase.GONE
                         ? "%s has moved to the cluster %s"
                                 .formatted(tenant.getName(), tenant.getOtherCluster())
-                        : "%s is in a move; finish or abort that with metastore tenant move"
-                                .formatted(tenant.getName()));
+                        : TenantNames.moving(tenant.getName()));
         return tenant;
     }
 

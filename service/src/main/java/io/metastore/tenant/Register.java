@@ -27,12 +27,14 @@ public final class Register {
     private final Map<ByteString, List<TenantRecord>> byAuthority = new HashMap<>();
     private final TenantHistory history;
     private final Set<String> formerHosts;
+    private final Set<String> movedHosts;
 
     /** Takes over the map. */
     Register(Map<Integer, TenantRecord> byNumber, TenantHistory history) {
         this.byNumber = byNumber;
         this.history = history;
         this.formerHosts = new HashSet<>(history.getFormerHostsList());
+        this.movedHosts = new HashSet<>(history.getMovedHostsList());
         for (TenantRecord tenant : byNumber.values()) {
             byName.put(tenant.getName(), tenant);
             tenant.getHostsList().forEach(host -> byHost.put(host, tenant));
@@ -75,6 +77,11 @@ public final class Register {
         return byHost.containsKey(host) || formerHosts.contains(host);
     }
 
+    /** Whether the tenant that had this host name is in another cluster, with nothing left here. */
+    public boolean isMovedHost(String host) {
+        return movedHosts.contains(host);
+    }
+
     /** The tenants that have the authority with this key. */
     public List<TenantRecord> withAuthority(ByteString keyDigest) {
         return Collections.unmodifiableList(byAuthority.getOrDefault(keyDigest, List.of()));
@@ -90,6 +97,10 @@ public final class Register {
      * @param tenant null to remove the one with this number
      */
     public Register with(int number, @Nullable TenantRecord tenant) {
+        return with(number, tenant, false);
+    }
+
+    Register with(int number, @Nullable TenantRecord tenant, boolean moved) {
         Map<Integer, TenantRecord> next = new TreeMap<>(byNumber);
         TenantRecord before = tenant == null ? next.remove(number) : next.put(number, tenant);
         Set<String> former = new LinkedHashSet<>(history.getFormerHostsList());
@@ -100,11 +111,15 @@ public final class Register {
             tenant.getHostsList().forEach(former::remove);
         }
         var latest = former.stream().skip(Math.max(0, former.size() - FORMER_HOSTS_MAX)).toList();
+        List<String> leaving = moved && before != null ? before.getHostsList() : List.of();
+        var elsewhere =
+                latest.stream().filter(host -> movedHosts.contains(host) || leaving.contains(host));
         return new Register(
                 next,
                 TenantHistory.newBuilder()
                         .setLastNumber(Math.max(history.getLastNumber(), number))
                         .addAllFormerHosts(latest)
+                        .addAllMovedHosts(elsewhere.toList())
                         .build());
     }
 }

@@ -82,10 +82,13 @@ public final class TenantStore {
         replace(batch, register.with(tenant.getNumber(), tenant));
     }
 
-    public void remove(WriteBatch batch, int number) {
+    /**
+     * @param moved whether its clients belong to another cluster
+     */
+    public void remove(WriteBatch batch, int number, boolean moved) {
         TenantUsage.end(batch, number);
         batch.delete(Keyspace.META, key(number));
-        replace(batch, register.with(number, null));
+        replace(batch, register.with(number, null, moved));
     }
 
     /** Completes a register that was loaded from a backup. */

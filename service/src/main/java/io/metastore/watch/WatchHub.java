@@ -151,6 +151,13 @@ public final class WatchHub implements AutoCloseable {
         endLargest(nowNanos);
     }
 
+    /**
+     * Tells each synced watcher its revision, also one that has not asked. Called by any thread.
+     */
+    public void tellProgress() {
+        forEachStream(WatchStream::tellProgressLater);
+    }
+
     /** Cancels the watchers whose clients may no longer see their keys. Called by any thread. */
     public void permissionsChanged() {
         forEachStream(WatchStream::permissionsChangedLater);

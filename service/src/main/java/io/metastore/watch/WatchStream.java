@@ -172,6 +172,14 @@ public final class WatchStream {
                 });
     }
 
+    void tellProgressLater() {
+        later(
+                () -> {
+                    progressDue = List.copyOf(watchers.all());
+                    pump();
+                });
+    }
+
     /**
      * Permissions have changed. Called by any thread, before the hub gets the events that follow.
      */

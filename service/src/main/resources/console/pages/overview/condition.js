@@ -1,7 +1,7 @@
 import {html} from '../../lib.js';
 import {troublesOf} from '../../api/health.js';
 import {session} from '../../api/session.js';
-import {standbyOf, toneOf} from '../../api/standby.js';
+import {moveOf, standbyOf, toneOf} from '../../api/standby.js';
 import {sentences, t} from '../../i18n/text.js';
 import {Icon} from '../../parts/icons.js';
 import {memberText} from '../../parts/key-name.js';
@@ -59,6 +59,8 @@ export function conditionOf(status) {
     ? t('overview.single') : sentences(t('overview.all', {count: voters.length}), spareText(spare));
   const respond = status.tenant ? t('tenant.served') : ofMembers;
   const standby = standbyOf(status);
+  const move = standby && moveOf(status);
+  if (move) return {tone: 'warn', title: t(`standby.moved.${move.place}`, move), text: t('standby.copy')};
   const tone = standby ? toneOf(standby) : 'info';
   if (tone !== 'info') return {tone, title: t('overview.notFollowing'), text: respond};
   if (isHeldBack(status.own?.load)) return {tone: 'warn', title: t('tenants.mark.limited'), text: t('tenants.about.limited')};

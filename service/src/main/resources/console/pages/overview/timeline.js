@@ -28,7 +28,7 @@ const TONES = {info: 'quiet', warn: 'warn', error: 'bad'};
 function textOf({kind, message, facts}) {
   if (!TRANSLATED.includes(kind)) return escaped(message);
   const {since, revision, term} = facts;
-  const who = facts.tenant ? t('timeline.tenant', {name: facts.tenant}) : t('timeline.someTenant');
+  const who = facts.tenant ? t('timeline.namedTenant', {name: facts.tenant}) : t('timeline.someTenant');
   return t(`timeline.event.${kind}`,
     {...facts, who, since: since && clockText(since), revision: Number(revision), term: Number(term), level: facts['cluster-level']});
 }

@@ -69,7 +69,7 @@ final class LimitsPageTest {
         String page = text(TENANTS_PAGE);
 
         assertThat(
-                        Pattern.compile("\"metastore_tenant_(\\w+)\"")
+                        Pattern.compile(" add\\(\"(\\w+)\"")
                                 .matcher(sources(SOURCES.resolve("io/metastore/app/tenants")))
                                 .results())
                 .isNotEmpty()

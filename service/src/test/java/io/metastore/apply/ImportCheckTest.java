@@ -12,6 +12,7 @@ import io.metastore.api.tenant.RepeatableWrite;
 import io.metastore.feed.Changes;
 import io.metastore.feed.HistoryRow;
 import io.metastore.feed.ImportStep;
+import io.metastore.level.LevelStore;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
 import java.util.stream.Stream;
@@ -43,7 +44,7 @@ final class ImportCheckTest {
                     new ImportCheck(
                             member.store.write(batch),
                             StandbyState.newBuilder().setMode(StandbyState.Mode.STANDBY).build(),
-                            false);
+                            new LevelStore(member.engine));
             steps.forEach(check::step);
             check.end();
         }
@@ -97,7 +98,7 @@ final class ImportCheckTest {
             new ImportCheck(
                             member.store.write(batch),
                             StandbyState.newBuilder().setMode(StandbyState.Mode.LOADING).build(),
-                            false)
+                            new LevelStore(member.engine))
                     .step(ImportStep.newBuilder().setRow(row).build());
         }
     }

@@ -36,7 +36,7 @@ class TenantBucketsTest {
         "HERE,STANDBY,HERE",
         "HERE,LOADING,awaiting",
         "LEAVING,PRIMARY,HERE",
-        "LEAVING,STANDBY,HERE",
+        "LEAVING,STANDBY,LEAVING",
         "GONE,STANDBY,GONE",
         "COPYING,LOADING,absent",
         "COPYING,STANDBY,absent",

@@ -90,7 +90,12 @@ public final class ReplicaFixture {
                         timer::nanoTime);
         Identity identity = new Identity(9, 1, "one", List.of(), List.of());
         headers =
-                new Headers(identity.clusterId(), identity.memberId(), leadership, store::revision);
+                new Headers(
+                        identity.clusterId(),
+                        identity.memberId(),
+                        leadership,
+                        store::revision,
+                        () -> 0);
         watches =
                 new WatchHub(
                         new WatchEnvironment(

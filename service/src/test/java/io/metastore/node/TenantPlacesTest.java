@@ -3,10 +3,12 @@ package io.metastore.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.metastore.api.TenantPhase;
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.etcdserverpb.AuthEnableRequest;
 import io.metastore.api.etcdserverpb.AuthUserAddRequest;
 import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
+import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.PlaceTenantRequest;
 import io.metastore.api.tenant.TenantPlace;
@@ -74,6 +76,37 @@ class TenantPlacesTest {
         take(step(TenantPlace.HERE).setGeneration(2));
 
         assertThatThrownBy(() -> take(late)).hasMessageContaining("another command");
+    }
+
+    @Test
+    void the_member_rejects_a_yield_after_an_abort() {
+        take(step(TenantPlace.LEAVING));
+        long epoch = acme.standby().status().now().getState().getEpoch();
+        take(step(TenantPlace.HERE).setGeneration(2).clearOtherCluster());
+
+        var late =
+                ChangeModeRequest.newBuilder()
+                        .setAction(ChangeModeRequest.Action.YIELD)
+                        .setExpectedEpoch(epoch)
+                        .setPrimary("b")
+                        .setPrimaryClusterId(8);
+
+        assertThatThrownBy(() -> member.await(acme.standby().changeMode(late.build(), ROOT)))
+                .hasMessageContaining("another command");
+        assertThat(acme.phase()).isEqualTo(TenantPhase.SERVING);
+    }
+
+    @Test
+    void the_term_and_the_index_of_a_tenant_rise_with_its_generation() {
+        StatusResponse before = acme.member().maintenance().status();
+
+        take(step(TenantPlace.HERE).setGeneration(2));
+
+        StatusResponse after = acme.member().maintenance().status();
+        assertThat(after.getHeader().getRaftTerm())
+                .isEqualTo(after.getRaftTerm())
+                .isEqualTo(before.getRaftTerm() + 2_000_000_000L);
+        assertThat(after.getRaftIndex()).isGreaterThan(2_000_000_000_000L);
     }
 
     @Test

@@ -42,16 +42,17 @@ final class PlaceRulesTest {
     private TenantRecord placed(TenantRecord before, TenantRecord wanted, StandbyState mode) {
         Map<Integer, TenantRecord> all = new HashMap<>(others);
         all.put(1, before);
-        return PlaceRules.placed(
-                new Register(all, TenantHistory.getDefaultInstance()), before, wanted, mode);
+        return new PlaceRules(before, mode, false)
+                .placed(new Register(all, TenantHistory.getDefaultInstance()), wanted);
     }
 
     @Test
     void a_target_is_spare_only_until_it_is_promoted() {
         TenantRecord target = acme(TenantPlace.ARRIVING, 1);
 
-        assertThatCode(() -> PlaceRules.requireSpare(target, STANDBY)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> PlaceRules.requireSpare(target, PROMOTED))
+        assertThatCode(() -> new PlaceRules(target, STANDBY, false).spare())
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() -> new PlaceRules(target, PROMOTED, false).spare())
                 .hasMessageContaining("is the primary of acme");
     }
 
@@ -65,6 +66,28 @@ final class PlaceRulesTest {
             assertThatThrownBy(() -> placed(target, here, mode), "%s", mode)
                     .hasMessageContaining("cannot become HERE");
         }
+    }
+
+    @Test
+    void from_level_8_on_a_target_that_an_old_snapshot_has_made_a_primary_can_finish() {
+        var rules = new PlaceRules(acme(TenantPlace.ARRIVING, 1), PRIMARY, true);
+        var register = new Register(Map.of(), TenantHistory.getDefaultInstance());
+
+        assertThat(rules.placed(register, acme(TenantPlace.HERE, 1)).getPlace())
+                .isEqualTo(TenantPlace.HERE);
+        assertThatThrownBy(rules::spare).hasMessageContaining("is the primary of acme");
+    }
+
+    @Test
+    void only_from_level_8_on_a_source_is_neither_removed_nor_restored_during_the_copy() {
+        TenantRecord sending = acme(TenantPlace.HERE, 2).toBuilder().setOtherCluster("b").build();
+
+        assertThatThrownBy(new PlaceRules(sending, PRIMARY, true)::removable)
+                .hasMessageContaining("is in a move");
+        assertThatThrownBy(new PlaceRules(sending, PRIMARY, true)::restorable)
+                .hasMessageContaining("is in a move");
+        assertThat(new PlaceRules(sending, PRIMARY, false).removable()).isEqualTo(sending);
+        assertThat(new PlaceRules(sending, PRIMARY, false).restorable()).isEqualTo(sending);
     }
 
     @Test
@@ -86,6 +109,6 @@ final class PlaceRulesTest {
         others.put(2, here.toBuilder().setName("acme" + TenantNames.RESTORE).build());
 
         assertThatThrownBy(() -> placed(here, leaving, PRIMARY))
-                .hasMessageContaining("cannot become LEAVING");
+                .hasMessageContaining("metastore tenant remove acme+restore");
     }
 }

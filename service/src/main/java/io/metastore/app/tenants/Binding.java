@@ -72,6 +72,10 @@ final class Binding {
         return tenant != TenantChoice.NONE;
     }
 
+    String hostName() {
+        return handshake.hostName();
+    }
+
     /** The host names of the handshake and of a request. */
     List<String> names(String requested) {
         return List.of(handshake.hostName(), plain(requested));

@@ -1,11 +1,12 @@
 package io.metastore.app.tenants;
 
-import io.metastore.api.admin.StandbyState.Mode;
-import io.metastore.api.tenant.TenantPlace;
+import io.metastore.api.TenantPhase.Clients;
 import io.metastore.command.TenantRecord;
 import io.metastore.connection.TenantConnections;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.Tenant;
+import io.metastore.node.Tenants;
+import io.netty.handler.codec.http2.Http2Error;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the clients of a tenant meet while it moves. No call fails: it is served, it waits, or its
@@ -26,29 +26,19 @@ final class MovingTenants {
     /** How long a request waits for a tenant that is arriving. */
     static final long HOLD_MILLIS_MAX = 10_000;
 
-    /** The error of HTTP/2 after which a client may send any request again. */
-    private static final long REFUSED_STREAM = 7;
-
     private static final String HELD = MovingTenants.class.getName();
 
     private final Map<Tenant, Set<Runnable>> held = new ConcurrentHashMap<>();
 
-    static boolean serves(Tenant tenant) {
-        TenantPlace place = tenant.record().getPlace();
-        return place == TenantPlace.HERE || (place == TenantPlace.ARRIVING && isPrimary(tenant));
-    }
-
-    static boolean isPrimary(Tenant tenant) {
-        return tenant.callers().gate().standby().getMode() == Mode.PRIMARY;
-    }
-
     /**
      * Whether a new connection should try again, because the address is about to lead elsewhere.
      */
-    static boolean turnsAway(@Nullable TenantRecord tenant) {
-        return tenant != null
-                && tenant.getPlace() != TenantPlace.HERE
-                && tenant.getPlace() != TenantPlace.ARRIVING;
+    static boolean turnsAway(Tenants.Present present, String host) {
+        TenantRecord record = present.register().atHost(host);
+        Tenant tenant = record == null ? null : present.numbered(record.getNumber());
+        return tenant == null
+                ? present.register().isMovedHost(host)
+                : tenant.phase().clients() == Clients.TURNED_AWAY;
     }
 
     /**
@@ -59,7 +49,8 @@ final class MovingTenants {
      * @param stays whether the tenant is still in the register
      */
     boolean take(RoutingContext routing, Tenant tenant, Runnable again, BooleanSupplier stays) {
-        if (tenant.record().getPlace() != TenantPlace.ARRIVING || routing.get(HELD) != null) {
+        // It may have been promoted since the router has looked.
+        if (tenant.phase().clients() == Clients.TURNED_AWAY || routing.get(HELD) != null) {
             return turnAway(routing.request());
         }
         routing.put(HELD, true).request().pause();
@@ -80,7 +71,7 @@ final class MovingTenants {
         waiting.add(wake);
 
         routing.vertx().setTimer(HOLD_MILLIS_MAX, timer -> wake.run());
-        if (tenant.record().getPlace() != TenantPlace.ARRIVING || !stays.getAsBoolean()) {
+        if (tenant.phase().clients() != Clients.WAIT || !stays.getAsBoolean()) {
             wake.run();
             release(tenant);
         }
@@ -88,9 +79,10 @@ final class MovingTenants {
     }
 
     /** The next attempt must use a new connection, so the client learns that first. */
-    private static boolean turnAway(HttpServerRequest request) {
+    static boolean turnAway(HttpServerRequest request) {
         TenantConnections.sendAway(VertxInternals.channel(request));
-        return request.version() == HttpVersion.HTTP_2 && request.response().reset(REFUSED_STREAM);
+        return request.version() == HttpVersion.HTTP_2
+                && request.response().reset(Http2Error.REFUSED_STREAM.code());
     }
 
     /** The tenant has another place, or has been removed. */

@@ -15,6 +15,7 @@ import io.metastore.node.Tenant;
 import io.metastore.node.access.Callers;
 import io.metastore.rest.RestRoutes;
 import io.metastore.rest.routing.RestHandler;
+import io.metastore.watch.WatchHub;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.function.Supplier;
@@ -37,6 +38,7 @@ public final class TenantEdge {
     private final Cluster cluster;
     private final boolean entered;
     private final CallRules rules;
+    private final WatchHub watches;
     private final Supplier<GrpcRoute> grpc;
     private final Supplier<GatewayHandler> gateway;
     private final Supplier<RestHandler> paths;
@@ -48,6 +50,7 @@ public final class TenantEdge {
     TenantEdge(Cluster cluster, Tenant tenant, Callers callers, boolean entered) {
         this.cluster = cluster;
         this.entered = entered;
+        watches = tenant.watches();
         connections =
                 new TenantConnections(
                         cluster.clients(),
@@ -98,7 +101,12 @@ public final class TenantEdge {
 
     /** Sends its clients away as a member does that stops, so that no call fails. */
     void dismiss() {
-        connections.sendAway(rules::endEndless);
+        // A quiet watcher would go on from its last event, which may be compacted.
+        connections.sendAway(
+                () -> {
+                    watches.tellProgress();
+                    rules.sendAway();
+                });
     }
 
     /** Ends its connections and streams. */

@@ -4,6 +4,8 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.OwnHeaders;
 import io.metastore.api.TenantNames;
+import io.metastore.api.TenantPhase;
+import io.metastore.api.TenantPhase.Clients;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.tenant.TenantPlace;
@@ -80,10 +82,7 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
                 .turnAway(
                         name ->
                                 MovingTenants.turnsAway(
-                                        node.tenants()
-                                                .present()
-                                                .register()
-                                                .atHost(Binding.plain(name))));
+                                        node.tenants().present(), Binding.plain(name)));
     }
 
     /** The interfaces that serve a request; null for those of "default". */
@@ -127,10 +126,13 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
         if (binding == null) {
             return;
         }
+        if (present.register().isMovedHost(binding.hostName()) && MovingTenants.turnAway(request)) {
+            return;
+        }
         try {
             Tenant tenant = choose(binding, request, present);
             if (!tenant.isDefault()) {
-                if (!MovingTenants.serves(tenant) && !isFinishing(tenant, channel)) {
+                if (tenant.phase().clients() != Clients.LET_IN && !isFinishing(tenant, channel)) {
                     if (moving.take(
                             routing,
                             tenant,
@@ -160,7 +162,7 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
         TenantEdge edge = own.get(tenant);
         return edge != null
                 && edge.connections.contains(channel)
-                && MovingTenants.isPrimary(tenant);
+                && tenant.phase() == TenantPhase.LEAVING;
     }
 
     /** Tells a move that its address leads here, even if the client is not admitted. */
@@ -356,7 +358,7 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
     public void placed(Tenant tenant) {
         moving.release(tenant);
         TenantEdge edge = own.get(tenant);
-        if (edge != null && MovingTenants.turnsAway(tenant.record())) {
+        if (edge != null && tenant.phase().clients() == Clients.TURNED_AWAY) {
             edge.dismiss();
         }
     }

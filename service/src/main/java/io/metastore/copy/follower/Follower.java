@@ -66,7 +66,7 @@ public final class Follower {
     private StandbyState other = StandbyState.getDefaultInstance();
     private long otherMillis;
     private boolean wasStandby;
-    private boolean standsBy;
+
     private boolean hasReachedSource;
     private boolean hasMissedIndexes;
     private int breaks;
@@ -166,7 +166,7 @@ public final class Follower {
             if (isFree(state) && !follow(seen)) {
                 return End.BROKEN;
             }
-            if (standsBy && !hasReachedSource) {
+            if (status.standsBy && !hasReachedSource) {
                 // Wrong flags must not show only when the other follower is gone.
                 Feed.requireReadable(source);
                 hasReachedSource = true;
@@ -189,8 +189,8 @@ public final class Follower {
             return true;
         }
         if (state.getEpoch() != other.getEpoch() || state.getSequence() != other.getSequence()) {
-            if (other.getEpoch() == state.getEpoch() && !standsBy) {
-                standsBy = true;
+            if (other.getEpoch() == state.getEpoch() && !status.standsBy) {
+                status.standsBy = true;
                 log.log("another follower or a switch imports; standing by");
             }
             other = state;
@@ -227,7 +227,7 @@ public final class Follower {
                                 : status)) {
             ownEpoch = epoch.status().getState().getEpoch();
             wasStandby = true;
-            standsBy = false;
+            status.standsBy = false;
             status.importing = true;
             String obstacle = importAll(epoch);
             if (obstacle.isEmpty()) {

@@ -13,6 +13,7 @@ import io.metastore.text.ControlCharacters;
 import io.metastore.text.ExplainedFailure;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAccumulator;
 import org.jspecify.annotations.Nullable;
 
 /** What a follower tells the world: its log, its metrics and whether it is ready. Any thread. */
@@ -28,6 +29,9 @@ public final class FollowerStatus implements Health, Epoch.Observer {
     final AtomicLong spoolBytes = new AtomicLong();
     volatile boolean importing;
 
+    /** Whether it has seen another follower or a switch import. */
+    volatile boolean standsBy;
+
     /** The tenant has been promoted, or has no data at the source. */
     volatile boolean needless;
 
@@ -37,6 +41,9 @@ public final class FollowerStatus implements Health, Epoch.Observer {
     private final Host host;
     private volatile StandbyStatusResponse standby = StandbyStatusResponse.getDefaultInstance();
     private volatile long progressMillis;
+
+    /** The most that the standby has had, in bytes of its first copy and in revisions. */
+    private final LongAccumulator reached = new LongAccumulator(Math::max, 0);
 
     public FollowerStatus(Host host, AgentLog log, long spoolBytesMax) {
         this.host = host;
@@ -61,7 +68,29 @@ public final class FollowerStatus implements Health, Epoch.Observer {
         return standby.getClusterId() == 0 ? null : standby.getState();
     }
 
+    public boolean isImporting() {
+        return importing;
+    }
+
+    public boolean standsBy() {
+        return standsBy;
+    }
+
+    /** For how long failures have kept coming, while the standby has got no further. */
+    public long failingMillis() {
+        return log.failingMillis();
+    }
+
     void seen(StandbyStatusResponse status) {
+        StandbyState state = status.getState();
+        long now =
+                state.getMode() == Mode.LOADING
+                        ? state.getLoadedBytes()
+                        : Long.MAX_VALUE / 2 + status.getRevision();
+        if (state.getMode() != Mode.PRIMARY && now > reached.get()) {
+            reached.accumulate(now);
+            log.progressed();
+        }
         standby = status;
         lag.reached(status.getState().getMarkUnixMillis());
     }

@@ -1,6 +1,8 @@
 package io.metastore.copy.follower;
 
 import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.tenant.ListRepeatableWritesResponse;
 import io.metastore.api.tenant.RepeatableWrite;
 import io.metastore.copy.AgentLog;
 import io.metastore.copy.Site;
@@ -14,7 +16,6 @@ import io.metastore.feed.Position;
 import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 
 /** Copies what a standby lacks at the end of a switch. Any failure ends it. Used by one thread. */
 public final class LastChanges implements AutoCloseable {
@@ -27,6 +28,8 @@ public final class LastChanges implements AutoCloseable {
 
     /** Takes over from the follower, unless the standby has changed since it had this status. */
     public LastChanges(Site source, Site target, StandbyStatusResponse seen, Path work) {
+        // The copies below begin with the member that responds to this.
+        var unused = source.call(KVGrpc.getRangeMethod(), Site.CURRENT);
         this.source = source.acceptingStandby();
         this.target = target;
         this.epoch =
@@ -61,9 +64,14 @@ public final class LastChanges implements AutoCloseable {
         return flush();
     }
 
-    /** Passes on writes that the clients of the source may repeat at the target. */
-    public void remember(List<RepeatableWrite> writes) {
-        writes.forEach(write -> epoch.send(ImportStep.newBuilder().setRepeatable(write).build()));
+    /** Passes on the writes that clients may repeat at the target, and their tokens. */
+    public void remember(ListRepeatableWritesResponse page) {
+        for (RepeatableWrite write : page.getWritesList()) {
+            epoch.send(ImportStep.newBuilder().setRepeatable(write).build());
+        }
+        if (page.hasTokens() && epoch.status().getTakesTokens()) {
+            epoch.send(ImportStep.newBuilder().setTokens(page.getTokens()).build());
+        }
     }
 
     /** Waits until the standby has all that was sent. */

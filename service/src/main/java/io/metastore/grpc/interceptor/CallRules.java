@@ -13,6 +13,7 @@ import io.metastore.api.EtcdError;
 import io.metastore.api.OwnHeaders;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.grpc.transport.GrpcRoute;
 import io.metastore.message.VertxInternals;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.RequestRow;
@@ -184,6 +185,16 @@ public final class CallRules implements ServerInterceptor {
                         call.cut(status);
                     }
                 });
+    }
+
+    /**
+     * Like {@link #endEndless}, and gRPC itself repeats a call that waits for its only response.
+     */
+    public void sendAway() {
+        for (CuttableCall<?, ?> call : endless.keySet()) {
+            boolean waits = call.getMethodDescriptor().getType().serverSendsOneMessage();
+            call.cut(waits ? GrpcRoute.REFUSED : EtcdError.STOPPED.toStatus());
+        }
     }
 
     /** Ends the calls that may last for ever. Clients of etcd repeat them at another member. */

@@ -11,6 +11,7 @@ import io.metastore.tls.CertificateNames;
 import io.metastore.tracing.RequestTrace;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.util.Objects;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,11 @@ public record Presented(
         String certificate = users.areOn() && !gateway ? certificateName(call) : null;
         return new Presented(
                 Credentials.of(headers.get(TOKEN), headers.get(AUTHORIZATION), certificate),
-                new Origin(address(call), gateway ? "gateway" : "grpc", current().origin().trace()),
+                new Origin(
+                        address(call),
+                        gateway ? "gateway" : "grpc",
+                        current().origin().trace(),
+                        Objects.requireNonNullElse(call.getAuthority(), "")),
                 headers.containsKey(OwnHeaders.ACCEPT_STANDBY),
                 headers.containsKey(OwnHeaders.ONE_TENANT)
                         || headers.containsKey(OwnHeaders.TENANT));

@@ -11,6 +11,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http2.Http2Error;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
@@ -182,6 +183,10 @@ final class CallResponse {
             return;
         }
         if (response.closed()) {
+            return;
+        }
+        if (status.equals(GrpcRoute.REFUSED) && !hasMessages) {
+            response.reset(Http2Error.REFUSED_STREAM.code());
             return;
         }
         var target = hasMessages ? response.trailers() : response.headers();

@@ -7,6 +7,7 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.metastore.api.EtcdError;
 import io.metastore.api.OwnHeaders;
 import io.metastore.connection.ClientPipeline;
 import io.metastore.message.MessageWork;
@@ -22,6 +23,10 @@ import java.util.regex.Pattern;
 
 /** Handles gRPC calls on the client port. Event loop. */
 public final class GrpcRoute implements Handler<RoutingContext> {
+
+    /** Ends a call that has had no response as one that was never begun, so that it is repeated. */
+    public static final Status REFUSED =
+            Status.UNAVAILABLE.withDescription(EtcdError.STOPPED.message());
 
     private static final Pattern TIMEOUT = Pattern.compile("[0-9]{1,8}[HMSmun]");
 

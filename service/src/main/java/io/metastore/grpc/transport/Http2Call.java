@@ -18,6 +18,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSession;
 import org.jboss.logging.Logger;
@@ -193,6 +194,11 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
             attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
         }
         return attributes.build();
+    }
+
+    @Override
+    public @Nullable String getAuthority() {
+        return Objects.toString(request.authority(), null);
     }
 
     @Override

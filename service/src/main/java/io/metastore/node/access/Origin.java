@@ -8,8 +8,9 @@ import io.metastore.tracing.RequestTrace;
  * @param address the client's address and port, or empty if there is none
  * @param api the interface that the client used: {@code grpc}, {@code gateway} or {@code rest}
  * @param trace learns where the time of the request goes
+ * @param authority the host and the port that a client of etcd's API has asked for; may be empty
  */
-public record Origin(String address, String api, RequestTrace trace) {
+public record Origin(String address, String api, RequestTrace trace, String authority) {
     /** The member itself. */
     public static final Origin MEMBER = new Origin("", "member");
 
@@ -19,6 +20,10 @@ public record Origin(String address, String api, RequestTrace trace) {
     /** Of a request that is not traced. */
     public Origin(String address, String api) {
         this(address, api, RequestTrace.NONE);
+    }
+
+    public Origin(String address, String api, RequestTrace trace) {
+        this(address, api, trace, "");
     }
 
     boolean isKnown() {

@@ -50,7 +50,7 @@ public record RequestRow(
     public enum Call {
         /** It ends by itself. */
         BRIEF,
-        /** The same, but those of one client can be so many or so large that clients take turns. */
+        /** The same, but its origin counts: clients take turns, or the response depends on it. */
         TURNS,
         /** It may last for ever. */
         ENDLESS,
@@ -110,7 +110,7 @@ public record RequestRow(
     HashRequest                      REPAIR      TENANT         yes  WHOLE       BRIEF
     HashKVRequest                    REPAIR      TENANT         yes  WHOLE       BRIEF
     SnapshotRequest                  LOCAL_READ  TENANT         no   WHOLE       BRIEF
-    MemberListRequest                REPAIR      TENANT         yes  READ        BRIEF
+    MemberListRequest                REPAIR      TENANT         yes  READ        TURNS
     VersionRequest                   STATUS      TENANT         yes  READ        BRIEF
     SearchRequest                    READ        TENANT         no   READ        TURNS
     AddIndexRequest                  WRITE       TENANT         no   WRITE       BRIEF

@@ -83,9 +83,9 @@ public final class MaintenanceService {
                         .setDbSizeInUse(space.stateBytesInUse())
                         .setDbSizeQuota(space.quotaBytes())
                         .setLeader(leadership.leader().memberId())
-                        .setRaftIndex(raft.committedIndex())
-                        .setRaftAppliedIndex(raft.appliedIndex())
-                        .setRaftTerm(raft.term())
+                        .setRaftIndex(headers.index(raft.committedIndex()))
+                        .setRaftAppliedIndex(headers.index(raft.appliedIndex()))
+                        .setRaftTerm(headers.term(raft.term()))
                         .setIsLearner(cluster.isLearner())
                         .setDowngradeInfo(DowngradeInfo.getDefaultInstance());
         if (!leadership.isKnown()) {

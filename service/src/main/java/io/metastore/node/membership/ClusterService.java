@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists and changes the members of the cluster. A change that gives or takes a vote is answered
@@ -33,7 +34,9 @@ public final class ClusterService {
     private final Headers headers;
     private final MemberListChanges changes;
     private final LearnerPromotion promotion;
-    private UnaryOperator<Member> shown = member -> member;
+
+    /** Null in the tenant "default". */
+    private @Nullable Supplier<List<String>> hosts;
 
     ClusterService(
             ClusterView cluster,
@@ -53,36 +56,41 @@ public final class ClusterService {
      * have the tenant's first host name, so that clients which take their endpoints from it stay
      * there.
      */
-    public ClusterService ofTenant(Headers itsHeaders, Supplier<List<String>> hosts) {
+    public ClusterService ofTenant(Headers itsHeaders, Supplier<List<String>> itsHosts) {
         var service = new ClusterService(cluster, reads, itsHeaders, changes, promotion);
-        service.shown =
-                member -> {
-                    List<String> names = hosts.get();
-                    List<String> urls =
-                            member.getClientURLsList().stream()
-                                    .map(url -> withHost(url, names))
-                                    .distinct()
-                                    .toList();
-                    return member.toBuilder()
-                            .clearPeerURLs()
-                            .clearClientURLs()
-                            .addAllClientURLs(urls)
-                            .build();
-                };
+        service.hosts = itsHosts;
         return service;
-    }
-
-    private static String withHost(String url, List<String> names) {
-        return names.isEmpty()
-                ? url
-                : url.replaceFirst("^(https?://)(\\[.*]|[^:/]*)", "$1" + names.get(0));
     }
 
     /** The administrator stays a client of the members' own names. */
     private List<Member> members(Caller caller) {
-        return caller.hasEntered()
-                ? cluster.members()
-                : cluster.members().stream().map(shown).toList();
+        List<Member> members = cluster.members();
+        if (hosts == null || caller.hasEntered()) {
+            return members;
+        }
+        List<String> names = hosts.get();
+        // A port that no member has is that of a balancer, where the host name leads.
+        String asked = caller.origin().authority().replaceFirst("^.*?(:[0-9]+)?$", "$1");
+        boolean direct =
+                members.stream()
+                        .flatMap(member -> member.getClientURLsList().stream())
+                        .anyMatch(url -> url.endsWith(asked));
+        return members.stream().map(member -> shown(member, names, direct ? "$3" : asked)).toList();
+    }
+
+    private static Member shown(Member member, List<String> names, String port) {
+        String address = names.isEmpty() ? "$0" : "$1" + names.get(0) + port;
+        Stream<String> urls =
+                member.getClientURLsList().stream()
+                        .map(
+                                url ->
+                                        url.replaceFirst(
+                                                "^(https?://)(\\[.*]|[^:/]*)(:[0-9]+)?", address));
+        return member.toBuilder()
+                .clearPeerURLs()
+                .clearClientURLs()
+                .addAllClientURLs(urls.distinct().toList())
+                .build();
     }
 
     /** The members, ascending by id. */

@@ -121,6 +121,7 @@ public final class StandbyStatus {
                 .setAuthRevision(users.revision())
                 .setAuthEnabled(users.isEnabled())
                 .setTakesIndexes(stores.level().isAtLeast(Level.TENANTS))
+                .setTakesTokens(takesTenants())
                 .setImportBytesMax(
                         stores.level().isAtLeast(Level.STANDBY) ? importBytesMax.getAsInt() : 0)
                 .build();

@@ -152,7 +152,10 @@ final class Answers {
 
     private Message current(Message request) {
         AuthState users = member.stores.auth().state();
-        if (request instanceof RangeRequest range) {
+        Message special = cluster.respond(request);
+        if (special != null) {
+            return special;
+        } else if (request instanceof RangeRequest range) {
             if (range.getRevision() > 0
                     && range.getRevision() < member.stores.keys().compactRevision()) {
                 throw failure(EtcdError.COMPACTED);
@@ -166,7 +169,7 @@ final class Answers {
                     .setAuthRevision(users.revision())
                     .build();
         } else if (request instanceof AuthenticateRequest) {
-            if (!users.isEnabled()) {
+            if (!signingIn().stores.auth().state().isEnabled()) {
                 throw failure(EtcdError.AUTH_NOT_ENABLED);
             }
             return AuthenticateResponse.newBuilder()

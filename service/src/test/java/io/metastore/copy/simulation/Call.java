@@ -19,13 +19,15 @@ final class Call<Q, A> extends ClientCall<Q, A> {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
 
+    private static final long PING_MILLIS = 16_000;
+
     final Network.Wire wire;
 
     private final Cluster cluster;
     private final World world;
     private final MethodDescriptor<Q, A> method;
     private final CallOptions options;
-    private final int member;
+    final int member;
     private Answers answers;
     private final List<Message> unsent = new ArrayList<>();
     private Listener<A> listener = new Listener<>() {};
@@ -61,7 +63,9 @@ final class Call<Q, A> extends ClientCall<Q, A> {
         if (tenant != null && cluster.tenants.containsKey(tenant)) {
             answers = new Answers(cluster.tenants.get(tenant), member);
         }
-        if (cluster.down || wire.closed) {
+        if (cluster.stopped.contains(member)) {
+            lose(true);
+        } else if (cluster.down || cluster.dead.contains(member) || wire.closed) {
             end(Status.UNAVAILABLE.withDescription("connection refused"));
         } else if (tenant != null && reaches(cluster)) {
             end(Status.NOT_FOUND.withDescription("there is no tenant " + tenant));
@@ -80,7 +84,7 @@ final class Call<Q, A> extends ClientCall<Q, A> {
 
     private void send() {
         String sent = token;
-        if (sent != null && !ended) {
+        if (sent != null && !ended && !cluster.stopped.contains(member)) {
             // A request may take effect after its client has given up.
             int incarnation = cluster.incarnation;
             for (Message request : unsent) {
@@ -99,6 +103,7 @@ final class Call<Q, A> extends ClientCall<Q, A> {
     private void receive(Message request, String sent) {
         try {
             answers.receive(request, sent);
+            cluster.afterRequest.run();
             pump();
         } catch (StatusRuntimeException e) {
             if (!cluster.mute) {
@@ -115,7 +120,7 @@ final class Call<Q, A> extends ClientCall<Q, A> {
 
     /** Sends the next response, if there is one and the client wants it. */
     void pump() {
-        if (ended || onItsWay || cluster.mute) {
+        if (ended || onItsWay || cluster.mute || cluster.stopped.contains(member)) {
             return;
         }
         Message response = wanted > 0 ? answers.next() : null;
@@ -142,6 +147,13 @@ final class Call<Q, A> extends ClientCall<Q, A> {
                         pump();
                     }
                 });
+    }
+
+    /** A client notices a member that hangs when its ping gets no response. */
+    void lose(boolean hangs) {
+        world.after(
+                hangs ? PING_MILLIS : 0,
+                () -> end(Status.UNAVAILABLE.withDescription("connection lost")));
     }
 
     void end(Status status) {

@@ -3,6 +3,7 @@ package io.metastore.copy.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.metastore.api.EtcdError;
 import io.metastore.api.admin.StandbyState;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Members that apply one log, without the protocol between them, which has a simulation of its own.
  * The first one leads.
  */
-final class Cluster {
+class Cluster {
     final World world;
     final String name;
     final long id;
@@ -74,6 +75,14 @@ final class Cluster {
     /** Takes requests and carries them out, but no response arrives. */
     boolean mute;
 
+    /** The members that refuse connections, and those that are stopped and never respond. */
+    final Set<Integer> dead = new TreeSet<>();
+
+    final Set<Integer> stopped = new TreeSet<>();
+
+    /** Runs when a request has taken effect, before its response is sent. */
+    Runnable afterRequest = () -> {};
+
     /** A proxy sends each request to any member. */
     boolean balanced;
 
@@ -91,24 +100,23 @@ final class Cluster {
     private long sequence;
 
     Cluster(World world, String name, long id, boolean etcd, int size) {
-        this(world, name, id, etcd, size, null);
+        this(world, name, id, etcd, null);
+        begin(size, null);
     }
 
-    private Cluster(
-            World world, String name, long id, boolean etcd, int size, @Nullable Cluster home) {
+    /** Without members. */
+    Cluster(World world, String name, long id, boolean etcd, @Nullable Cluster home) {
         this.home = home == null ? this : home;
         this.calls = home == null ? new LinkedHashSet<>() : home.calls;
         this.world = world;
         this.name = name;
         this.id = id;
         this.etcd = etcd;
-        begin(size, null);
     }
 
     Cluster addTenant(String tenant, TenantSettings given, boolean awaitsData) {
-        var added =
-                new Cluster(
-                        world, tenant, world.random.nextLong() | 4, false, members.size(), this);
+        var added = new Cluster(world, tenant, world.random.nextLong() | 4, false, this);
+        added.begin(members.size(), null);
         if (awaitsData) {
             added.members.forEach(Store::await);
         }
@@ -175,6 +183,11 @@ final class Cluster {
     void disconnect() {
         List.copyOf(calls)
                 .forEach(call -> call.end(Status.UNAVAILABLE.withDescription("connection lost")));
+    }
+
+    /** The response to a request that only a subclass knows; null for all others. */
+    @Nullable Message respond(Message request) {
+        return null;
     }
 
     Store leader() {

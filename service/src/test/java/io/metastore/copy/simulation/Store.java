@@ -11,6 +11,7 @@ import io.metastore.backup.BackupWriter;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.engine.Engine;
 import io.metastore.engine.Snapshot;
+import io.metastore.engine.TenantEngine;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.memory.MemoryEngine;
 import io.metastore.mvcc.AnswerRoom;
@@ -19,6 +20,7 @@ import io.metastore.mvcc.HistoryPage;
 import io.metastore.mvcc.HistoryRequest;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.standby.StandbyStore;
+import io.metastore.tenant.Register;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,8 +32,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of one member, changed by the real applier. */
 final class Store {
-    final Engine engine = new MemoryEngine();
+    final Engine engine;
     final StateStores stores;
+
+    /** Those in its register, by number. */
+    final Map<Integer, Store> tenants = new TreeMap<>();
 
     /** How many entries of the cluster it has. */
     long applied;
@@ -45,17 +50,48 @@ final class Store {
      * @param snapshot null for an empty one
      */
     Store(@Nullable Path snapshot) {
+        engine = new MemoryEngine();
         if (snapshot != null) {
             try (BackupReader reader = BackupReader.open(snapshot)) {
                 reader.load(engine, RestoreOptions.DEFAULT);
             }
         }
         stores = StateStores.of(engine);
-        applier =
-                new Applier(
-                        stores,
-                        revision -> ResponseHeader.newBuilder().setRevision(revision).build(),
-                        () -> false);
+        applier = applier(stores);
+        applier.includeTenants(
+                number -> tenants.containsKey(number) ? tenants.get(number).applier : null);
+        followRegister();
+    }
+
+    private Store(Store home, int number) {
+        var rows = new TenantEngine(home.engine, number, () -> {}, () -> true);
+        engine = rows;
+        stores = home.stores.ofTenant(rows);
+        applier = applier(stores);
+    }
+
+    private static Applier applier(StateStores stores) {
+        return new Applier(
+                stores,
+                revision -> ResponseHeader.newBuilder().setRevision(revision).build(),
+                () -> false);
+    }
+
+    private void followRegister() {
+        Register register = stores.tenants().register();
+        tenants.keySet().removeIf(number -> register.numbered(number) == null);
+        register.all()
+                .forEach(
+                        one ->
+                                tenants.computeIfAbsent(
+                                        one.getNumber(), number -> new Store(this, number)));
+    }
+
+    private void compact() {
+        var compactor = new Compactor(engine, null, 1000);
+        for (boolean more = true; more; ) {
+            more = compactor.step();
+        }
     }
 
     Outcome apply(Entry entry) {
@@ -74,9 +110,12 @@ final class Store {
             batch.commit();
         }
         if (result.compacted()) {
-            var compactor = new Compactor(engine, null, 1000);
-            for (boolean more = true; more; ) {
-                more = compactor.step();
+            compact();
+        }
+        followRegister();
+        for (EntryResult.Part part : result.tenants().parts()) {
+            if (part.result().compacted() && tenants.containsKey(part.tenant())) {
+                tenants.get(part.tenant()).compact();
             }
         }
         return result.outcomes().get(0);

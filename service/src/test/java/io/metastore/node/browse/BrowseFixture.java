@@ -88,7 +88,8 @@ final class BrowseFixture {
                         identity.clusterId(),
                         identity.memberId(),
                         member.leadership,
-                        member.store::revision);
+                        member.store::revision,
+                        () -> 0);
         var responses = new ResponseBuilder(memory, Runnable::run);
         var space =
                 new SpaceGuards(

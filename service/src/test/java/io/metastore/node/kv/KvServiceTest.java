@@ -63,7 +63,8 @@ final class KvServiceTest {
                         IDENTITY.clusterId(),
                         IDENTITY.memberId(),
                         member.leadership,
-                        member.store::revision);
+                        member.store::revision,
+                        () -> 0);
         var writes = new RepeatableWrites(service, reads(), member.engine, headers);
         TxnRequest.Builder txn = TxnRequest.newBuilder();
         txn.addSuccessBuilder().getRequestPutBuilder().setKey(key("a"));
@@ -103,7 +104,8 @@ final class KvServiceTest {
                         IDENTITY.clusterId(),
                         IDENTITY.memberId(),
                         member.leadership,
-                        member.store::revision);
+                        member.store::revision,
+                        () -> 0);
         var memory = new MessageMemory(1 << 20, 7_000, 3_000, member.timer::nanoTime);
         var responses = new ResponseBuilder(memory, Caller.ofMember(Runnable::run));
         var alarms = new Alarms(member.alarms, member.proposals, Runnable::run, 1);

@@ -47,7 +47,8 @@ final class VerificationTest {
                             identity.clusterId(),
                             identity.memberId(),
                             member.leadership,
-                            member.store::revision),
+                            member.store::revision,
+                            () -> 0),
                     new CorruptionGuard(environment::failed),
                     environment.environment());
     private final Alarms alarms = new Alarms(member.alarms, member.proposals, Runnable::run, 1);

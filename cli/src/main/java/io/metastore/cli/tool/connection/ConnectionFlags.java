@@ -68,6 +68,6 @@ public final class ConnectionFlags {
     }
 
     private static List<Flag> withCommon(List<Flag> more) {
-        return Stream.concat(COMMON.stream(), more.stream()).toList();
+        return Stream.of(COMMON, List.of(Pool.FLAG), more).flatMap(List::stream).toList();
     }
 }

@@ -82,12 +82,20 @@ public final class ConnectionOptions {
                 throw new ToolUsageException("--%s is empty; name a file".formatted(file));
             }
         }
-        return new ConnectionOptions(
-                arguments,
-                arguments.list("endpoints", Endpoint::parse),
-                new TlsOptions(arguments::text),
-                new UserOptions(arguments::text),
-                TenantCalls.named(arguments, "tenant"));
+        return of(arguments, arguments.list("endpoints", Endpoint::parse), arguments::text);
+    }
+
+    private static ConnectionOptions of(
+            Arguments flags, List<Endpoint> endpoints, UnaryOperator<String> user) {
+        var given =
+                new ConnectionOptions(
+                        flags,
+                        endpoints,
+                        new TlsOptions(flags::text),
+                        new UserOptions(user),
+                        TenantCalls.named(flags, "tenant"));
+        List<Endpoint> ofTenant = Pool.endpointsOfTenant(flags, given);
+        return ofTenant == null ? given : given.at(ofTenant);
     }
 
     /**
@@ -98,12 +106,11 @@ public final class ConnectionOptions {
     public static ConnectionOptions ofEtcdctl(Arguments arguments) {
         List<Endpoint> endpoints =
                 arguments.list("endpoints", text -> text).stream().map(Endpoint::parse).toList();
-        return new ConnectionOptions(
-                arguments,
-                endpoints,
-                new TlsOptions(arguments::text),
-                UserOptions.NOBODY,
-                TenantCalls.named(arguments, "tenant"));
+        return of(
+                        arguments,
+                        endpoints,
+                        flag -> flag.equals("password-file") ? "" : arguments.text(flag))
+                .withoutUser();
     }
 
     /**

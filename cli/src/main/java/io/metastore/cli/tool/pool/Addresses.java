@@ -4,6 +4,8 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.connection.Pool;
+import io.metastore.cli.tool.connection.PoolFile;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.time.Duration;

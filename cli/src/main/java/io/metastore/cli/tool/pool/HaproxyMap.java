@@ -1,6 +1,7 @@
 package io.metastore.cli.tool.pool;
 
 import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.connection.PoolFile;
 import io.metastore.disk.UserText;
 import io.metastore.text.Reasons;
 import java.io.IOException;

@@ -6,6 +6,11 @@ import io.metastore.cli.tool.Endpoint;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionFlags;
+import io.metastore.cli.tool.connection.Pool;
+import io.metastore.cli.tool.connection.PoolFile;
+import io.metastore.pool.Survey;
+import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,17 +21,27 @@ public final class PoolCommands {
     private static final String CONFIGURATION =
             """
             # Written by metastore pool haproxy.
-            global
-                stats socket %s mode 600 level admin
+                        global
+                stats socket %s mode 600 level admin expose-fd listeners
+                log stderr format short daemon
+                # After a reload, the old process checks no member any more, so it must not keep its clients.
+                hard-stop-after 10s%s
 
             defaults
-                mode tcp
+                                mode tcp
+                log global
+                option tcplog
+                option dontlognull
                 timeout connect 2s
                 timeout check 3s
                 # Watches may be silent for long. Clients and members find dead connections themselves.
                 timeout client 24h
                 timeout server 24h
-                option tcpka
+                                option tcpka
+                # As members do for their own connections, it notices a lost client in two and a half minutes.
+                clitcpka-idle 15s
+                clitcpka-intvl 15s
+                clitcpka-cnt 9
                 retries 3
                 option redispatch 1
 
@@ -44,12 +59,17 @@ public final class PoolCommands {
             backend %s
                 balance leastconn
                 option httpchk GET /readyz
-                default-server check inter 1s fall 3 rise 1 on-marked-down shutdown-sessions%s
+                default-server check inter 1s fall 3 rise 1 on-marked-down shutdown-sessions init-addr libc,none%s
             """;
 
     private PoolCommands() {}
 
-    public static Command command() {
+    /**
+     * The group of commands.
+     *
+     * @param drain needs libraries that this module lacks
+     */
+    public static Command command(Command drain) {
         return Command.group(
                         "pool",
                         "Leads the host names of tenants to the clusters of a pool.",
@@ -61,6 +81,7 @@ public final class PoolCommands {
                                 .explained(
                                         "It also creates the map of host names, if that is missing. Repeat it, and reload HAProxy, when members or clusters change.")
                                 .examples("pool haproxy pool.yaml > haproxy.cfg"),
+                        drain,
                         Command.of(
                                         "sync",
                                         "<pool file>",
@@ -84,7 +105,7 @@ public final class PoolCommands {
         }
         var text =
                 new StringBuilder(
-                        CONFIGURATION.formatted(proxy.socket(), proxy.bind(), proxy.map()));
+                        CONFIGURATION.formatted(proxy.socket(), user(), proxy.bind(), proxy.map()));
         for (PoolFile.Cluster cluster : pool.clusters().values()) {
             if (!cluster.endpoints().stream().allMatch(Endpoint::usesTls)
                     || cluster.health().isEmpty()
@@ -99,13 +120,16 @@ public final class PoolCommands {
             for (int i = 0; i < cluster.endpoints().size(); i++) {
                 Endpoint member = cluster.endpoints().get(i);
                 Endpoint health = cluster.health().get(i);
+                // HAProxy does not start with a name after "addr" that cannot be looked up.
+                String checked =
+                        health.host().equals(member.host()) ? "" : " addr " + health.host();
                 text.append(
-                        "    server m%d %s:%d addr %s port %d\n"
+                        "    server m%d %s:%d%s port %d\n"
                                 .formatted(
                                         i + 1,
                                         member.host(),
                                         member.port(),
-                                        health.host(),
+                                        checked,
                                         health.port()));
             }
         }
@@ -114,6 +138,21 @@ public final class PoolCommands {
         }
         call.console().print(text.toString());
         return ExitCode.OK;
+    }
+
+    /** Only root can change the user, and HAProxy does not start with one that is unknown. */
+    private static String user() {
+        try {
+            var unused =
+                    FileSystems.getDefault()
+                            .getUserPrincipalLookupService()
+                            .lookupPrincipalByName("haproxy");
+            return "root".equals(System.getProperty("user.name"))
+                    ? "\n    user haproxy\n    group haproxy"
+                    : "";
+        } catch (IOException unknown) {
+            return "";
+        }
     }
 
     private static int sync(Invocation call) {
@@ -128,16 +167,11 @@ public final class PoolCommands {
         int done = 0;
         boolean live = true;
         for (List<Survey.Claim> claims : survey.claims().values()) {
-            Survey.Claim owner = Survey.addressee(claims).orElse(null);
+            Survey.Claim owner = survey.addressee(claims.get(0).tenant().getName()).orElse(null);
             if (!Survey.conflict(claims).isEmpty()) {
                 problems.add(Survey.conflict(claims));
-            } else if (owner != null
-                    && !survey.failures().containsKey(owner.tenant().getOtherCluster())) {
-                live &=
-                        addresses.point(
-                                owner.tenant().getName(),
-                                owner.tenant().getSettings().getHosts().getValuesList(),
-                                owner.cluster());
+            } else if (owner != null) {
+                live &= addresses.point(owner.tenant().getName(), owner.hosts(), owner.cluster());
                 done++;
             }
         }

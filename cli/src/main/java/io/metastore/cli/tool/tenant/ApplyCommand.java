@@ -2,11 +2,11 @@ package io.metastore.cli.tool.tenant;
 
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.TenantFacts;
+import io.metastore.api.TenantPhase;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.api.tenant.TenantInfo;
-import io.metastore.api.tenant.TenantPlace;
 import io.metastore.api.tenant.TenantsGrpc;
 import io.metastore.api.tenant.TenantsGrpc.TenantsBlockingStub;
 import io.metastore.cli.command.Command;
@@ -21,7 +21,7 @@ import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ClusterConnection;
 import io.metastore.cli.tool.connection.ConnectionOptions;
-import io.metastore.cli.tool.pool.Pool;
+import io.metastore.cli.tool.connection.Pool;
 import io.metastore.cli.tool.tenant.ApplyStep.Action;
 import io.metastore.cli.tool.tenant.ApplyStep.Change;
 import io.metastore.disk.UserText;
@@ -157,7 +157,7 @@ final class ApplyCommand {
                             : ApplyStep.changing(found, tenant, overcommit));
         }
         for (TenantInfo tenant : present.values()) {
-            if (flags.isOn("prune") && tenant.getPlace() == TenantPlace.HERE) {
+            if (flags.isOn("prune") && TenantPhase.of(tenant).isSettled()) {
                 steps.add(ApplyStep.removing(tenant));
             } else {
                 unlisted.add(tenant.getName());

@@ -2,14 +2,14 @@ package io.metastore.cli.tool.tenant;
 
 import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantLimit;
+import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.TenantInfo;
-import io.metastore.api.tenant.TenantPlace;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.Form;
 import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
-import io.metastore.cli.tool.pool.Survey;
+import io.metastore.pool.Survey;
 import io.metastore.result.TenantJson;
 import io.metastore.text.ByteSize;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class PoolListing {
     static int print(Invocation call, Survey survey, Comparator<TenantInfo> order) {
         List<String> problems = new ArrayList<>(survey.silences());
         survey.claims().values().stream()
-                .flatMap(claims -> Stream.of(Survey.conflict(claims), Survey.remainder(claims)))
+                .flatMap(claims -> Stream.of(Survey.conflict(claims), survey.remainder(claims)))
                 .filter(text -> !text.isEmpty())
                 .forEach(problems::add);
         survey.listings()
@@ -91,7 +91,7 @@ final class PoolListing {
                             clusters.row(
                                     name,
                                     all.stream()
-                                            .filter(tenant -> tenant.getPlace() != TenantPlace.GONE)
+                                            .filter(tenant -> TenantPhase.of(tenant).holdsQuota())
                                             .count(),
                                     ByteSize.text(
                                             all.stream().mapToLong(TenantInfo::getSizeBytes).sum()),

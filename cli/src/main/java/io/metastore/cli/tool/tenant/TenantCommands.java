@@ -4,6 +4,8 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.TenantLimit;
+import io.metastore.api.TenantNames;
+import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.GetTenantRequest;
 import io.metastore.api.tenant.ListTenantsRequest;
@@ -28,10 +30,10 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ClusterConnection;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.cli.tool.connection.Pool;
 import io.metastore.cli.tool.connection.TenantCalls;
 import io.metastore.cli.tool.pool.Addresses;
-import io.metastore.cli.tool.pool.Pool;
-import io.metastore.cli.tool.pool.Survey;
+import io.metastore.pool.Survey;
 import io.metastore.result.TenantJson;
 import java.util.Comparator;
 import java.util.List;
@@ -129,7 +131,7 @@ public final class TenantCommands {
                         ApplyCommand.command(),
                         restore,
                         move)
-                .with(Pool.FLAG, CLUSTER, Addresses.COMMAND)
+                .with(CLUSTER, Addresses.COMMAND)
                 .with(Form.FLAG)
                 .with(ConnectionFlags.OF_TOOLS)
                 .explained(ABOUT);
@@ -233,7 +235,12 @@ public final class TenantCommands {
         }
         requireFree(call, survey, request.getName(), request.getSettings());
         String named = call.arguments().text(CLUSTER.name());
-        String cluster = named.isEmpty() ? survey.emptiest() : named;
+        String cluster =
+                named.isEmpty()
+                        ? survey.emptiest(
+                                Objects.requireNonNull(Pool.of(call.arguments())).file()
+                                        ::takesTenants)
+                        : named;
         survey.silences()
                 .forEach(
                         silence ->
@@ -428,8 +435,18 @@ public final class TenantCommands {
     }
 
     private static int remove(Invocation call) {
-        Home home = homeOfTenant(call);
+        String named = call.arguments().text(CLUSTER.name());
+        Home home =
+                home(
+                        call,
+                        survey ->
+                                named.isEmpty()
+                                        ? survey.removable(call.arguments().word(0)).cluster()
+                                        : named);
         TenantInfo tenant = get(call, home).getTenant();
+        if (!TenantPhase.of(tenant).isRemovable()) {
+            throw new ToolFailure(TenantNames.moving(tenant.getName()));
+        }
         confirm(
                 call,
                 "This deletes the tenant %s for good: %s. It has %d open connections."
@@ -437,20 +454,45 @@ public final class TenantCommands {
                                 tenant.getName(),
                                 TenantText.size(tenant),
                                 tenant.getLoad().getConnections()));
-        var request =
-                RemoveTenantRequest.newBuilder()
-                        .setName(tenant.getName())
-                        .setClusterId(tenant.getClusterId());
-        TenantResponse removed =
-                send(home.options(), tenants -> tenants.removeTenant(request.build()));
+        TenantResponse removed = remove(home.options(), tenant);
         if (tenant.getPlace() == TenantPlace.HERE) {
             home.rename(tenant.getName(), hosts(tenant), List.of());
+        }
+        Pool pool = Pool.of(call.arguments());
+        if (pool != null && !call.arguments().isGiven(CLUSTER.name())) {
+            removeRemainders(call, pool, tenant.getName());
         }
         return print(
                 call,
                 removed,
                 "Removed the tenant %s: %s.\n"
                         .formatted(tenant.getName(), TenantText.size(removed.getTenant())));
+    }
+
+    private static TenantResponse remove(ConnectionOptions cluster, TenantInfo tenant) {
+        var request =
+                RemoveTenantRequest.newBuilder()
+                        .setName(tenant.getName())
+                        .setClusterId(tenant.getClusterId());
+        return send(cluster, tenants -> tenants.removeTenant(request.build()));
+    }
+
+    /** What moves have left in other clusters can still be read there. */
+    private static void removeRemainders(Invocation call, Pool pool, String name) {
+        Survey survey = pool.survey(true);
+        for (Survey.Claim claim : survey.claims(name)) {
+            if (claim.is(TenantPhase.GONE, TenantPhase.COPYING)) {
+                var unused = remove(pool.options(claim.cluster()), claim.tenant());
+                call.note(
+                        "Removed what a move had left in the cluster %s."
+                                .formatted(claim.cluster()));
+            }
+        }
+        survey.silences()
+                .forEach(
+                        silence ->
+                                call.console()
+                                        .error("warning: a copy may remain, because " + silence));
     }
 
     /** Returns only if the user agrees, or has given {@link #YES}. */

@@ -2,6 +2,7 @@ package io.metastore.cli.tool.tenant;
 
 import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantLimit;
+import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLoad;
 import io.metastore.cli.tool.TextTable;
@@ -63,7 +64,10 @@ public final class TenantText {
             case ARRIVING -> "arriving from " + tenant.getOtherCluster();
             case LEAVING -> "leaving for " + tenant.getOtherCluster();
             case GONE -> "moved to " + tenant.getOtherCluster();
-            case HERE, UNRECOGNIZED -> condition(tenant);
+            case HERE, UNRECOGNIZED ->
+                    TenantPhase.of(tenant) == TenantPhase.SENDING
+                            ? "being copied to " + tenant.getOtherCluster()
+                            : condition(tenant);
         };
     }
 

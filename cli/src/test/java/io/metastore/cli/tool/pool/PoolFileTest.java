@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.connection.PoolFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PoolFileTest {
     private static final String POOL =
@@ -77,6 +80,32 @@ class PoolFileTest {
                 .isInstanceOf(ToolUsageException.class)
                 .hasMessageContaining("pool.yaml")
                 .hasMessageContaining(error);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n"})
+    void the_mark_of_a_drain_is_one_more_line(String lineEnd) throws IOException {
+        String text = "\uFEFF# Größe\n" + POOL;
+        Path file = read(text.replace("\n", lineEnd)).path();
+
+        assertThat(PoolFile.read(file).markDrained("b")).isTrue();
+        assertThat(PoolFile.read(file).markDrained("b")).isTrue();
+
+        assertThat(Files.readString(file))
+                .isEqualTo(
+                        text.replace("  b:\n", "  b:\n    drain: true\n").replace("\n", lineEnd));
+        assertThat(Stream.of("a", "b").filter(PoolFile.read(file)::takesTenants))
+                .containsExactly("a");
+    }
+
+    @Test
+    void a_file_in_one_line_gets_no_mark() throws IOException {
+        String text = "{\"clusters\": {\"a\": {\"endpoints\": \"https://a:1\"}}}";
+
+        assertThat(read(text).markDrained("a")).isFalse();
+
+        assertThat(directory.resolve("pool.yaml")).hasContent(text);
+        assertThat(directory.resolve("pool.yaml.part")).doesNotExist();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.metastore.operator.reconcile.tenant;
 
 import io.metastore.api.TenantFacts;
+import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.operator.api.MetaStoreCluster;
@@ -37,8 +38,8 @@ record Holding(String name, Optional<MetaStoreCluster> cluster, Optional<Link> l
         return info().filter(info -> List.of(places).contains(info.getPlace())).isPresent();
     }
 
-    boolean isPrimary() {
-        return info().filter(TenantFacts::isPrimary).isPresent();
+    boolean is(TenantPhase phase) {
+        return info().filter(info -> TenantPhase.of(info) == phase).isPresent();
     }
 
     boolean hasTheData() {

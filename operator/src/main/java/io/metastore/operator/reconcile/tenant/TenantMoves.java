@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.batch.v1.JobCondition;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
@@ -208,7 +209,8 @@ public class TenantMoves {
         if (target.is(TenantPlace.ARRIVING) && isWanted(move)) {
             return start(move, Action.MOVE);
         }
-        if (move.source().isPrimary() || target.is(TenantPlace.COPYING, TenantPlace.ARRIVING)) {
+        if (move.source().is(TenantPhase.LEAVING)
+                || target.is(TenantPlace.COPYING, TenantPlace.ARRIVING)) {
             return start(move, Action.ABORT);
         }
         boolean givenUp =
@@ -237,8 +239,9 @@ public class TenantMoves {
                     "TargetUnavailable",
                     "%s may have taken over, and does not respond".formatted(move.target().name()));
         }
-        if (source.is(TenantPlace.HERE)
-                && move.target().is(TenantPlace.COPYING, TenantPlace.ARRIVING)) {
+        if (source.is(TenantPhase.SENDING)
+                || (source.is(TenantPlace.HERE)
+                        && move.target().is(TenantPlace.COPYING, TenantPlace.ARRIVING))) {
             return start(move, Action.ABORT);
         }
         if (source.is(TenantPlace.HERE)

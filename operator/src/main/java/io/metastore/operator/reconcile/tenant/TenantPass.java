@@ -1,9 +1,9 @@
 package io.metastore.operator.reconcile.tenant;
 
 import io.fabric8.kubernetes.api.model.Secret;
+import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLimits;
-import io.metastore.api.tenant.TenantPlace;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.MetaStoreTenant;
@@ -161,7 +161,7 @@ public final class TenantPass {
 
     /** Somebody else has begun this move, or the status was lost. */
     private void join(TenantInfo info) {
-        if (info.getPlace() == TenantPlace.LEAVING || info.getPlace() == TenantPlace.GONE) {
+        if (TenantPhase.of(info).isSource()) {
             announce(progress.holder(), info.getOtherCluster());
         } else {
             announce(info.getOtherCluster(), progress.holder());
@@ -177,7 +177,7 @@ public final class TenantPass {
 
     private static boolean isHere(Link found) {
         return found.cluster().getSpec().pool() == null
-                || found.info().filter(info -> info.getPlace() != TenantPlace.HERE).isEmpty();
+                || found.info().filter(info -> !TenantPhase.of(info).isSettled()).isEmpty();
     }
 
     private void provide(MetaStoreCluster cluster, Link found) {

@@ -149,6 +149,12 @@ From a continuous backup (see backup run), it restores any time or revision, wit
         }
         print(created, target, restored);
         warnOfAlarms(restored.alarms());
+        for (String name : restored.leaving()) {
+            context.console()
+                    .error(
+                            "warning: %1$s was saved in the last step of a move, and serves nobody until metastore tenant move %1$s finishes or aborts that"
+                                    .formatted(name));
+        }
         if (continuous == null && !restored.awaiting().isEmpty()) {
             context.console()
                     .error(

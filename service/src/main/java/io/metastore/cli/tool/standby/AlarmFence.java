@@ -20,6 +20,8 @@ import io.metastore.copy.Site;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.feed.Users;
 import io.metastore.copy.follower.LastChanges;
+import io.metastore.copy.move.Fence;
+import io.metastore.copy.move.Switch;
 import io.metastore.feed.AccessVersion;
 import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
@@ -30,6 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,7 +144,8 @@ final class AlarmFence implements Fence {
      *
      * @throws Switch.Undecided if only a person can know that
      */
-    boolean hasStoppedSealed(StandbyState target) {
+    @Override
+    public boolean hasStoppedSealed(StandbyState target) {
         if (!target.getSealed() || members.stream().map(this::probe).anyMatch(Probe::isRunning)) {
             return false;
         }
@@ -257,8 +261,8 @@ final class AlarmFence implements Fence {
     }
 
     @Override
-    public long waitedNanos() {
-        return waitedNanos;
+    public long waitedMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(waitedNanos);
     }
 
     private void announce() throws IOException {

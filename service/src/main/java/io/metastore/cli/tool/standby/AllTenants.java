@@ -2,8 +2,8 @@ package io.metastore.cli.tool.standby;
 
 import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantNames;
+import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.TenantInfo;
-import io.metastore.api.tenant.TenantPlace;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.Console;
@@ -55,7 +55,7 @@ final class AllTenants {
                 TenantFacts.residents(cluster.listing(true)).stream()
                         .collect(
                                 Collectors.partitioningBy(
-                                        tenant -> tenant.getPlace() == TenantPlace.HERE,
+                                        tenant -> TenantPhase.of(tenant).isSettled(),
                                         Collectors.mapping(
                                                 TenantInfo::getName, Collectors.toList())));
         warn(console, "left out, because they are in a move", names.getOrDefault(false, List.of()));

@@ -1,6 +1,7 @@
 package io.metastore.cli.tool.standby;
 
 import io.metastore.api.TenantFacts;
+import io.metastore.api.TenantNames;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
@@ -18,17 +19,26 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.Site;
+import io.metastore.copy.follower.FollowerStatus;
+import io.metastore.copy.move.Fence;
+import io.metastore.copy.move.ModeFence;
+import io.metastore.copy.move.Switch;
+import io.metastore.copy.move.SwitchChecks;
 import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Checks, asks, and runs a {@link Switch}. */
 final class SwitchCommand {
+    /** The exit code when neither cluster takes writes. */
+    static final int BLOCKED = 3;
+
     private final Console console;
     private final Terminal terminal;
     private final Arguments flags;
@@ -137,6 +147,13 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             confirm();
             Arguments confirmed = flags.with("yes", "true").with("skip-hash-check", "true");
             exitCode = each(shared, names, confirmed);
+            List<String> added = new ArrayList<>(AllTenants.of(shared.source(), console));
+            added.removeAll(names);
+            if (exitCode == ExitCode.OK && !added.isEmpty()) {
+                throw new ToolFailure(
+                        "the source has new tenants: %s. Repeat the command"
+                                .formatted(TenantNames.some(added)));
+            }
             return exitCode == ExitCode.OK
                     ? new SwitchCommand(console, terminal, confirmed).switchOne(sites)
                     : exitCode;
@@ -161,7 +178,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             return promoted ? alreadyPrimary(sites, standby.getState()) : run(sites, standby);
         } catch (Switch.Undecided e) {
             console.error("writes are still blocked: " + e.getMessage());
-            return Switch.BLOCKED;
+            return BLOCKED;
         } catch (ExplainedFailure e) {
             if (promoted || takesWrites(sites.source())) {
                 throw e;
@@ -169,7 +186,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             console.error(
                     "%s\nWrites may be blocked. Repeat the command to finish the switch, or add --abort to undo it; if the standby is lost for good, --abort --target-gone."
                             .formatted(e.getMessage()));
-            return Switch.BLOCKED;
+            return BLOCKED;
         }
     }
 
@@ -193,7 +210,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             source.requirePrimary();
         } catch (ExplainedFailure e) {
             console.error("writes may be blocked: " + e.getMessage());
-            return Switch.BLOCKED;
+            return BLOCKED;
         }
         console.print(
                 "%s takes writes. Empty the data directories of its standby before that runs again.\n"
@@ -223,10 +240,10 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
         Fence fence =
                 stopped || isEtcd(sites, state)
                         ? etcd
-                        : new ModeFence(sites, standby.getClusterId());
-        var change = new Switch(sites, state, fence, console);
+                        : new ModeFence(sites.source(), sites.target(), standby.getClusterId());
+        var change = new Switch(sites.source(), sites.target(), state, fence);
         if (abort) {
-            return change.undo(ExitCode.OK);
+            return undo(change, sites, ExitCode.OK);
         }
         describe(sites, standby, stopped ? null : fence);
         if (!flags.isOn("all-tenants")) {
@@ -247,10 +264,65 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                                         "interrupted; writes may be blocked. Repeat the command, or undo it with --abort"));
         try (reminder;
                 WorkDirectory directory = WorkOption.open(flags)) {
-            return change.run(flags.duration("timeout"), directory.path());
+            long revision = change.run(flags.duration("timeout"), directory.path()).getRevision();
+            OptionalLong millis = change.pausedMillis();
+            String pause =
+                    millis.isPresent()
+                            ? " Writes paused for %d ms.".formatted(millis.getAsLong())
+                            : "";
+            console.print(
+                    "Switched: %s is the primary, at revision %d.%s\nMove the clients there, and close their connections to %s.\n"
+                            .formatted(sites.target(), revision, pause, sites.source()));
+        } catch (Switch.GivenUp e) {
+            console.error("the switch has failed: " + e.getMessage());
+            return undo(change, sites, ExitCode.FAILURE);
         } catch (IOException e) {
             throw new ToolFailure("cannot use --work-dir: " + Reasons.of(e), e);
         }
+        if (fence instanceof ModeFence) {
+            console.print(
+                    "To be able to switch back:\n  metastore standby follow --from %s --endpoints %s%s\n"
+                            .formatted(sites.target(), sites.source(), sites.tenantsReversed()));
+        }
+        return ExitCode.OK;
+    }
+
+    /** Returns the exit code. */
+    private int undo(Switch change, Sites sites, int undone) {
+        try {
+            change.undo();
+        } catch (ExplainedFailure | Switch.GivenUp e) {
+            console.error(
+                    "cannot undo the switch: %s\nWrites may be blocked. Repeat the command to finish it, or add --abort to undo it."
+                            .formatted(e.getMessage()));
+            return BLOCKED;
+        }
+        console.print(
+                "%s takes writes, and %s is its standby.\n"
+                        .formatted(sites.source(), sites.target()));
+        return undone;
+    }
+
+    /**
+     * Throws unless the standby is close behind and both clusters are well. Returns what it saw.
+     */
+    private String check(Sites sites, StandbyStatusResponse target) {
+        if (!target.getState().getObstacle().isEmpty()) {
+            throw new ToolFailure("the standby cannot follow: " + target.getState().getObstacle());
+        }
+        if (target.getLagMillis() > FollowerStatus.LAG_MILLIS_MAX) {
+            throw new ToolFailure(
+                    "the standby is %s behind. Run metastore standby follow until it has caught up"
+                            .formatted(StandbyText.lag(target)));
+        }
+        SwitchChecks.requireNoAlarm(sites.source(), sites.target());
+        String hashes =
+                flags.isOn("skip-hash-check")
+                        ? "The hashes were not compared."
+                        : "The hashes are equal at revision %d."
+                                .formatted(
+                                        SwitchChecks.equalRevision(sites.source(), sites.target()));
+        return "The standby is %s behind. %s\n".formatted(StandbyText.lag(target), hashes);
     }
 
     /** The source may be gone by now, so it is known by its URLs first. */
@@ -317,7 +389,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             text.append(
                     fence.isClosed()
                             ? "An earlier switch has blocked the writes of the source.\n"
-                            : SwitchChecks.run(sites, standby, !flags.isOn("skip-hash-check")));
+                            : check(sites, standby));
             steps.addAll(fence.plan());
         }
         steps.add(

@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.pool;
+package io.metastore.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -62,8 +62,7 @@ class SurveyTest {
         Survey survey = of(acme(7, source, sourceMode, generation), acme(7, target, targetMode, 1));
 
         assertThat(survey.owner("acme").cluster()).isEqualTo(owner);
-        assertThat(Survey.addressee(survey.claims("acme")).orElseThrow().cluster())
-                .isEqualTo(addressee);
+        assertThat(survey.addressee("acme").orElseThrow().cluster()).isEqualTo(addressee);
     }
 
     @ParameterizedTest
@@ -74,7 +73,7 @@ class SurveyTest {
                         acme(7, TenantPlace.HERE, "primary", generation),
                         acme(7, TenantPlace.ARRIVING, "standby", 1));
 
-        assertThat(Survey.remainder(survey.claims("acme")).contains("b has a copy of acme"))
+        assertThat(survey.remainder(survey.claims("acme")).contains("b has a copy of acme"))
                 .isEqualTo(reported);
     }
 
@@ -93,7 +92,7 @@ class SurveyTest {
                         of(
                                         acme(7, TenantPlace.HERE, "primary", 1),
                                         acme(7, TenantPlace.GONE, "standby", 0))
-                                .emptiest())
+                                .emptiest(cluster -> true))
                 .isEqualTo("b");
     }
 }

@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.standby;
+package io.metastore.copy.move;
 
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState;
@@ -10,18 +10,17 @@ import java.io.IOException;
 import java.util.List;
 
 /** Makes a MetaStore source the standby of the target. */
-record ModeFence(Sites sites, long targetId) implements Fence {
+public record ModeFence(Site source, Site target, long targetId) implements Fence {
     @Override
     public List<String> plan() {
         return List.of(
-                "%s becomes a standby: it rejects writes and ends its streams."
-                        .formatted(sites.source()),
+                "%s becomes a standby: it rejects writes and ends its streams.".formatted(source),
                 "The last changes are copied.");
     }
 
     @Override
     public boolean isClosed() {
-        return isClosed(sites.source().status().getState());
+        return isClosed(source.status().getState());
     }
 
     private boolean isClosed(StandbyState state) {
@@ -31,10 +30,14 @@ record ModeFence(Sites sites, long targetId) implements Fence {
     /** Also if it is closed: the new epoch stops an abort that has read the old one. */
     @Override
     public void close() {
-        Site source = sites.source();
+        close(source.status());
+    }
+
+    /** Takes effect only if the source still has this status. */
+    void close(StandbyStatusResponse seen) {
         source.changeMode(
-                Site.change(Action.YIELD, source.status())
-                        .setPrimary(sites.target().toString())
+                Site.change(Action.YIELD, seen)
+                        .setPrimary(target.toString())
                         .setPrimaryClusterId(targetId));
     }
 
@@ -47,12 +50,12 @@ record ModeFence(Sites sites, long targetId) implements Fence {
     /** The epoch of the source is read before the target is cancelled (ADR 0060). */
     @Override
     public void open(Runnable cancel) {
-        StandbyStatusResponse source = sites.source().status();
+        StandbyStatusResponse seen = source.status();
         // Also if the fence is open: a running switch may be about to close it.
         cancel.run();
-        if (isClosed(source.getState())) {
-            sites.source().changeMode(Site.change(Action.RESUME, source));
+        if (isClosed(seen.getState())) {
+            source.changeMode(Site.change(Action.RESUME, seen));
         }
-        sites.source().requirePrimary();
+        source.requirePrimary();
     }
 }

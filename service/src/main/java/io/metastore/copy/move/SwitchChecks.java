@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.standby;
+package io.metastore.copy.move;
 
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -8,61 +8,45 @@ import io.metastore.api.etcdserverpb.AlarmType;
 import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.HashKVResponse;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
-import io.metastore.cli.tool.ToolFailure;
 import io.metastore.copy.Site;
 import io.metastore.copy.follower.Epoch;
-import io.metastore.copy.follower.FollowerStatus;
+import io.metastore.text.ExplainedFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** What must be true before a switch pauses the writes. Changes nothing. */
-final class SwitchChecks {
+public final class SwitchChecks {
     private static final int HASH_ATTEMPTS = 10;
     private static final long HASH_MINUTES_MAX = 30;
 
     private SwitchChecks() {}
 
-    /**
-     * Throws unless the standby is close behind and both clusters are well. Returns what it saw.
-     */
-    static String run(Sites sites, StandbyStatusResponse target, boolean hashes)
-            throws InterruptedException {
-        if (!target.getState().getObstacle().isEmpty()) {
-            throw new ToolFailure("the standby cannot follow: " + target.getState().getObstacle());
-        }
-        if (target.getLagMillis() > FollowerStatus.LAG_MILLIS_MAX) {
-            throw new ToolFailure(
-                    "the standby is %s behind. Run metastore standby follow until it has caught up"
-                            .formatted(StandbyText.lag(target)));
-        }
-        for (Site site : List.of(sites.source(), sites.target())) {
+    public static void requireNoAlarm(Site source, Site target) {
+        for (Site site : List.of(source, target)) {
             for (AlarmMember alarm : site.alarms()) {
                 // A switch is a way out of a full source.
-                if (site.equals(sites.target()) || alarm.getAlarm() == AlarmType.CORRUPT) {
-                    throw new ToolFailure("%s has the alarm %s".formatted(site, alarm.getAlarm()));
+                if (site.equals(target) || alarm.getAlarm() == AlarmType.CORRUPT) {
+                    throw new ExplainedFailure(
+                            "%s has the alarm %s".formatted(site, alarm.getAlarm()));
                 }
             }
         }
-        return "The standby is %s behind. %s\n"
-                .formatted(
-                        StandbyText.lag(target),
-                        hashes
-                                ? "The hashes are equal at revision %d."
-                                        .formatted(equalRevision(sites))
-                                : "The hashes were not compared.");
     }
 
-    /** A hash depends on the compact revision, which reaches the standby a moment later. */
-    private static long equalRevision(Sites sites) throws InterruptedException {
+    /**
+     * Returns a revision at which both have the same hash. That depends on the compact revision,
+     * which reaches the standby a moment later.
+     */
+    public static long equalRevision(Site source, Site standby) {
         for (int attempt = 0; attempt < HASH_ATTEMPTS; attempt++) {
-            StandbyStatusResponse target = sites.target().status();
+            StandbyStatusResponse target = standby.status();
             // At the compact revision itself, the versions of etcd answer differently.
             long revision =
                     target.getRevision() > target.getCompactRevision() ? target.getRevision() : 0;
-            HashKVResponse theirs = hash(sites.source(), revision);
-            HashKVResponse ours = hash(sites.target(), revision);
+            HashKVResponse theirs = hash(source, revision);
+            HashKVResponse ours = hash(standby, revision);
             if (theirs != null
                     && ours != null
                     && Math.max(1, theirs.getCompactRevision())
@@ -71,15 +55,15 @@ final class SwitchChecks {
                             || theirs.getHeader().getRevision()
                                     == ours.getHeader().getRevision())) {
                 if (theirs.getHash() != ours.getHash()) {
-                    throw new ToolFailure(
+                    throw new ExplainedFailure(
                             "the standby differs from the source at revision %d. Start it with empty data directories and follow again"
                                     .formatted(target.getRevision()));
                 }
                 return target.getRevision();
             }
-            Thread.sleep(Epoch.PERIOD_MILLIS);
+            source.host().sleep(Epoch.PERIOD_MILLIS);
         }
-        throw new ToolFailure(
+        throw new ExplainedFailure(
                 "the hashes cannot be compared, because the clusters have not compacted the same revisions. Is metastore standby follow running?");
     }
 

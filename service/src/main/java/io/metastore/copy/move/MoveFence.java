@@ -1,20 +1,17 @@
-package io.metastore.cli.tool.standby;
+package io.metastore.copy.move;
 
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.ListRepeatableWritesResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLoad;
 import io.metastore.api.tenant.TenantPlace;
-import io.metastore.cli.tool.ToolFailure;
-import io.metastore.cli.tool.pool.Addresses;
-import io.metastore.cli.tool.pool.Pool;
 import io.metastore.copy.Host;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.follower.LastChanges;
+import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Hands the clients of a tenant over before its writes: the address moves while the target holds
@@ -30,8 +27,8 @@ final class MoveFence implements Fence {
     private static final long POLL_MILLIS = 5;
     private static final long KNOCK_MILLIS = 100;
 
-    private final Pool pool;
-    private final Addresses addresses;
+    private final Clusters pool;
+    private final long generation;
     private final TenantAt source;
     private final TenantAt target;
     private final ModeFence modes;
@@ -41,20 +38,24 @@ final class MoveFence implements Fence {
     private long waitedMillis;
     private long closedMillis;
 
+    /**
+     * @param targetId the ID by which the source knows the copy
+     * @param generation that of the copy
+     */
     MoveFence(
-            Pool pool,
-            Addresses addresses,
+            Clusters pool,
             TenantAt source,
             TenantAt target,
-            ModeFence modes,
+            long targetId,
+            long generation,
             Duration addressTimeout) {
         this.pool = pool;
-        this.addresses = addresses;
         this.source = source;
         this.target = target;
-        this.modes = modes;
+        this.modes = new ModeFence(source.inside, target.inside, targetId);
+        this.generation = generation;
         this.addressTimeout = addressTimeout;
-        host = modes.sites().source().host();
+        host = source.inside.host();
     }
 
     @Override
@@ -63,18 +64,13 @@ final class MoveFence implements Fence {
     }
 
     @Override
-    public boolean isAnnounced() {
-        return false;
-    }
-
-    @Override
     public boolean isClosed() {
         return modes.isClosed();
     }
 
     @Override
-    public long waitedNanos() {
-        return TimeUnit.MILLISECONDS.toNanos(waitedMillis);
+    public long waitedMillis() {
+        return waitedMillis;
     }
 
     /** The time since the source began to send its clients away; 0 if it has not. */
@@ -97,9 +93,7 @@ final class MoveFence implements Fence {
         long earlierMillis = waitedMillis;
         point(seen);
         for (String name : seen.getSettings().getHosts().getValuesList()) {
-            for (String obstacle = target.knock(pool, name);
-                    ;
-                    obstacle = target.knock(pool, name)) {
+            for (String obstacle = target.knock(name); ; obstacle = target.knock(name)) {
                 waitedMillis = earlierMillis + host.steadyMillis() - begunMillis;
                 if (obstacle.isEmpty()) {
                     break;
@@ -110,6 +104,7 @@ final class MoveFence implements Fence {
                                     .formatted(name, target.cluster, obstacle));
                 }
                 host.sleep(KNOCK_MILLIS);
+                var still = requireOwn(source.read(), seen);
                 copy.catchUp(check);
             }
         }
@@ -117,23 +112,24 @@ final class MoveFence implements Fence {
 
     private void point(TenantInfo tenant) {
         try {
-            if (!addresses.point(
+            if (!pool.point(
                     tenant.getName(),
                     tenant.getSettings().getHosts().getValuesList(),
                     target.cluster)) {
                 throw new Switch.GivenUp("HAProxy is not running, or has another socket");
             }
-        } catch (ToolFailure e) {
+        } catch (ExplainedFailure e) {
             throw new Switch.GivenUp(String.valueOf(e.getMessage()));
         }
     }
 
     private TenantInfo requireOwn(TenantInfo original, TenantInfo copy) {
-        if (original.getGeneration() >= copy.getGeneration()
+        if (original.getGeneration() >= generation
+                || copy.getGeneration() != generation
                 || original.getClusterId() != copy.getClusterId()) {
             throw new Switch.GivenUp("another command has aborted it, or has restored the tenant");
         }
-        if (original.getPlace() != TenantPlace.HERE
+        if (!original.getOtherCluster().isEmpty()
                 && !original.getOtherCluster().equals(target.cluster)) {
             throw new Switch.GivenUp(
                     "another command moves the tenant to " + original.getOtherCluster());
@@ -156,15 +152,25 @@ final class MoveFence implements Fence {
             }
             target.set(leaving.getSettings());
         }
-        while (!isDrained(source.read().getLoad(), host.steadyMillis() - begunMillis)) {
-            host.sleep(POLL_MILLIS);
-        }
-        modes.close();
+        StandbyStatusResponse epoch;
+        TenantLoad load;
+        do {
+            // An abort begins another epoch. So either this loop or the member sees one.
+            epoch = source.inside.status();
+            load = requireOwn(source.read(), copy).getLoad();
+        } while (waits(load, host.steadyMillis() - begunMillis));
+        modes.close(epoch);
     }
 
-    private static boolean isDrained(TenantLoad load, long millis) {
-        return (load.getRequests() == 0 && (load.getConnections() == 0 || millis > STREAMS_MILLIS))
-                || millis > DRAIN_MILLIS_MAX;
+    /** Pauses while the source has calls to finish. */
+    private boolean waits(TenantLoad load, long millis) {
+        boolean busy =
+                load.getRequests() > 0 || (load.getConnections() > 0 && millis <= STREAMS_MILLIS);
+        if (!busy || millis > DRAIN_MILLIS_MAX) {
+            return false;
+        }
+        host.sleep(POLL_MILLIS);
+        return true;
     }
 
     @Override
@@ -178,7 +184,7 @@ final class MoveFence implements Fence {
         ListRepeatableWritesResponse page;
         do {
             page = source.repeatableWrites(nextWrite);
-            copy.remember(page.getWritesList());
+            copy.remember(page);
             nextWrite = page.getNext();
         } while (page.getMore());
     }

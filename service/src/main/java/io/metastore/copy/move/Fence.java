@@ -1,5 +1,6 @@
-package io.metastore.cli.tool.standby;
+package io.metastore.copy.move;
 
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.follower.LastChanges;
@@ -7,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Keeps the source of a switch from taking writes. Each method may be repeated. */
-interface Fence {
+public interface Fence {
     /** What a person should know before it is closed, a line for each step. */
     List<String> plan();
 
@@ -15,16 +16,16 @@ interface Fence {
     boolean isClosed();
 
     /** How long it has waited for a person. That does not count for the timeout of the switch. */
-    default long waitedNanos() {
+    default long waitedMillis() {
         return 0;
     }
 
     /** Does what must come just before the pause, while the copy stays close. */
     default void prepare(LastChanges copy, Runnable check) throws FeedBreak, IOException {}
 
-    /** Whether the switch tells the user about the two clusters, or leaves that to its caller. */
-    default boolean isAnnounced() {
-        return true;
+    /** Whether the source is gone for good, and the target in this state has all of it. */
+    default boolean hasStoppedSealed(StandbyState target) {
+        return false;
     }
 
     /** No write is acknowledged afterwards. */

@@ -1,4 +1,4 @@
-package io.metastore.cli.tool.pool;
+package io.metastore.cli.tool.connection;
 
 import static io.metastore.input.YamlSection.wrong;
 
@@ -10,7 +10,10 @@ import io.metastore.input.YamlFile.Scalar;
 import io.metastore.input.YamlSection;
 import io.metastore.text.Reasons;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -43,8 +46,16 @@ public record PoolFile(
      * One cluster of the pool.
      *
      * @param health where each member serves {@code /readyz} without TLS; may be empty
+     * @param drain whether it gets no new tenants
+     * @param endpointsLine that of the key endpoints
      */
-    public record Cluster(String name, int line, List<Endpoint> endpoints, List<Endpoint> health) {}
+    public record Cluster(
+            String name,
+            int line,
+            List<Endpoint> endpoints,
+            List<Endpoint> health,
+            boolean drain,
+            int endpointsLine) {}
 
     /**
      * The balancer.
@@ -124,13 +135,15 @@ public record PoolFile(
                         name, "the name \"%s\" %s".formatted(name, TenantNames.CLUSTER_NAME_RULE));
             }
             YamlSection section = all.section(name.text());
-            section.allow("endpoints", "health");
+            section.allow("endpoints", "health", "drain");
             var cluster =
                     new Cluster(
                             name.text(),
                             name.line(),
                             urls(section, "endpoints"),
-                            section.has("health") ? urls(section, "health") : List.of());
+                            section.has("health") ? urls(section, "health") : List.of(),
+                            section.isOn("drain"),
+                            section.key("endpoints").line());
             if (!cluster.health().isEmpty()
                     && cluster.health().size() != cluster.endpoints().size()) {
                 throw wrong(
@@ -178,6 +191,45 @@ public record PoolFile(
             throw wrong(section.key(key), key + " is empty");
         }
         return urls;
+    }
+
+    public boolean takesTenants(String cluster) {
+        return !cluster("cluster", cluster).drain();
+    }
+
+    /** Adds one line, and keeps all other bytes. Returns false if the file does not allow that. */
+    public boolean markDrained(String name) {
+        Cluster cluster = cluster("cluster", name);
+        if (cluster.drain()) {
+            return true;
+        }
+        try {
+            Path file = path.toRealPath();
+            List<String> lines =
+                    new ArrayList<>(
+                            List.of(
+                                    Files.readString(file, StandardCharsets.ISO_8859_1)
+                                            .split("(?<=\n)", -1)));
+            int index = Math.min(cluster.endpointsLine(), lines.size()) - 1;
+            lines.add(
+                    index,
+                    lines.get(index).replaceFirst("^( +)endpoints:[^\r\n]*", "$1drain: true"));
+            Path part =
+                    Files.copy(
+                            file,
+                            Path.of(file + ".part"),
+                            StandardCopyOption.COPY_ATTRIBUTES,
+                            StandardCopyOption.REPLACE_EXISTING);
+            try {
+                Files.writeString(part, String.join("", lines), StandardCharsets.ISO_8859_1);
+                return !read(part).takesTenants(name)
+                        && Files.exists(Files.move(part, file, StandardCopyOption.ATOMIC_MOVE));
+            } finally {
+                Files.deleteIfExists(part);
+            }
+        } catch (IOException | ToolUsageException unsuitable) {
+            return false;
+        }
     }
 
     /** The cluster that a flag names. */

@@ -1,19 +1,21 @@
-package io.metastore.cli.tool.pool;
+package io.metastore.cli.tool.connection;
 
 import io.grpc.StatusRuntimeException;
+import io.metastore.api.TenantNames;
 import io.metastore.api.tenant.ListTenantsRequest;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantsGrpc;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.Endpoint;
+import io.metastore.cli.tool.ToolFailure;
 import io.metastore.cli.tool.ToolUsageException;
-import io.metastore.cli.tool.connection.ClusterConnection;
-import io.metastore.cli.tool.connection.ConnectionOptions;
+import io.metastore.pool.Survey;
 import io.metastore.text.ExplainedFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -22,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 /** The clusters of a pool, with the credentials of the command line. */
 public record Pool(PoolFile file, ConnectionOptions credentials) {
     public static final Flag FLAG =
-            Flag.text("pool", "A file with the clusters of a pool, in place of --endpoints.")
+            Flag.text(
+                            "pool",
+                            "A file with the clusters of a pool, in place of --endpoints. The tenant's cluster is used.")
                     .orFrom("METASTORE_POOL");
 
     /** Null without {@link #FLAG}. */
@@ -35,7 +39,32 @@ public record Pool(PoolFile file, ConnectionOptions credentials) {
     }
 
     public static Pool at(Path file, Arguments flags) {
-        return new Pool(PoolFile.read(file), ConnectionOptions.of(flags).inTenant(""));
+        return new Pool(
+                PoolFile.read(file), ConnectionOptions.of(flags.without(FLAG.name())).inTenant(""));
+    }
+
+    /**
+     * The members of the cluster that has the tenant of {@code --tenant}; null unless a pool is to
+     * tell that.
+     */
+    static @Nullable List<Endpoint> endpointsOfTenant(Arguments flags, ConnectionOptions given) {
+        String path = flags.text(FLAG.name());
+        if (path.isEmpty() || flags.isGiven("endpoints")) {
+            return null;
+        }
+        if (given.tenant().isEmpty() || given.tenant().equals(TenantNames.DEFAULT)) {
+            if (flags.isGiven(FLAG.name())) {
+                throw new ToolUsageException(
+                        "--pool needs --tenant; name one cluster with --endpoints");
+            }
+            return null;
+        }
+        var pool = new Pool(PoolFile.read(Path.of(path)), given.inTenant(""));
+        try {
+            return pool.options(pool.survey(true).owner(given.tenant()).cluster()).endpoints();
+        } catch (ExplainedFailure e) {
+            throw new ToolFailure(String.valueOf(e.getMessage()), e);
+        }
     }
 
     /** The connection of the administrator to one of its clusters. */

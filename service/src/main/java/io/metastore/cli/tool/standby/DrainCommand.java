@@ -1,0 +1,101 @@
+package io.metastore.cli.tool.standby;
+
+import io.metastore.api.TenantFacts;
+import io.metastore.api.TenantNames;
+import io.metastore.api.tenant.ListTenantsResponse;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.cli.command.Command;
+import io.metastore.cli.command.Invocation;
+import io.metastore.cli.tool.ExitCode;
+import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.ToolUsageException;
+import io.metastore.cli.tool.connection.ConnectionFlags;
+import io.metastore.cli.tool.connection.Pool;
+import io.metastore.cli.tool.pool.Addresses;
+import io.metastore.copy.move.Blocked;
+import io.metastore.pool.Survey;
+import io.metastore.pool.Survey.Claim;
+import io.metastore.text.ExplainedFailure;
+import java.util.List;
+
+/** Moves all tenants off a cluster of a pool, one after the other. */
+public final class DrainCommand {
+    private DrainCommand() {}
+
+    public static Command command() {
+        return Command.of(
+                        "drain",
+                        "<cluster>",
+                        "Moves all tenants off a cluster, and keeps new ones away.",
+                        DrainCommand::run)
+                .explained(
+                        """
+                        It marks the cluster with "drain: true" in the pool's file. Each tenant goes to the cluster with most free quota.
+                        After an interruption or a failure, repeat it.
+                        Exits with 1 if tenants are left, and with 3 if the clients of one may be blocked.""")
+                .with(MoveCommand.FLAGS)
+                .with(Addresses.COMMAND)
+                .with(ConnectionFlags.OF_TOOLS)
+                .examples("pool drain a --pool pool.yaml");
+    }
+
+    private static int run(Invocation call) {
+        Pool pool = Pool.of(call.arguments());
+        if (pool == null) {
+            throw new ToolUsageException("--pool is missing; see docs/pools.md for the file");
+        }
+        String cluster = pool.file().cluster("pool", call.arguments().word(0)).name();
+        var moves = new MoveCommand(call, pool);
+        List<String> names = residents(moves.survey(), cluster);
+        if (pool.file().clusters().keySet().stream()
+                .noneMatch(other -> isOpen(pool, other, cluster))) {
+            throw new ToolFailure("the pool has no other cluster without the mark drain");
+        }
+        if (!pool.file().markDrained(cluster)) {
+            call.console()
+                    .error(
+                            "warning: cannot write the mark; add \"drain: true\" to the cluster %s in %s"
+                                    .formatted(cluster, pool.file().path()));
+        }
+        for (int i = 0; i < names.size(); i++) {
+            call.note("Tenant %d of %d: %s".formatted(i + 1, names.size(), names.get(i)));
+            try {
+                String to = target(moves.survey(), pool, names.get(i), cluster);
+                call.console().print(MoveCommand.text(moves.move(names.get(i), to), to));
+            } catch (ExplainedFailure e) {
+                call.console().error(String.valueOf(e.getMessage()));
+                if (e instanceof Blocked) {
+                    return SwitchCommand.BLOCKED;
+                }
+            }
+        }
+        List<String> left = residents(moves.survey(), cluster);
+        if (!left.isEmpty()) {
+            throw new ToolFailure(
+                    "the cluster %s still has %s. Repeat the command"
+                            .formatted(cluster, TenantNames.some(left)));
+        }
+        call.console().print("The cluster %s has no tenant besides default.\n".formatted(cluster));
+        return ExitCode.OK;
+    }
+
+    private static boolean isOpen(Pool pool, String cluster, String drained) {
+        return !cluster.equals(drained) && pool.file().takesTenants(cluster);
+    }
+
+    /** Includes those that are on their way there. */
+    private static List<String> residents(Survey survey, String cluster) {
+        ListTenantsResponse listing = survey.listings().get(cluster);
+        if (listing == null) {
+            throw new ToolFailure(String.join("; ", survey.silences()));
+        }
+        return TenantFacts.residents(listing).stream().map(TenantInfo::getName).toList();
+    }
+
+    /** A move that has begun keeps its target. */
+    private static String target(Survey survey, Pool pool, String name, String cluster) {
+        Claim owner = survey.owner(name);
+        String begun = owner.cluster().equals(cluster) ? survey.target(owner) : owner.cluster();
+        return begun.isEmpty() ? survey.emptiest(other -> isOpen(pool, other, cluster)) : begun;
+    }
+}

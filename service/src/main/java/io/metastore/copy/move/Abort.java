@@ -1,0 +1,210 @@
+package io.metastore.copy.move;
+
+import static io.metastore.api.TenantPhase.ARRIVED;
+import static io.metastore.api.TenantPhase.ARRIVING;
+import static io.metastore.api.TenantPhase.COPYING;
+
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantPlace;
+import io.metastore.copy.Site;
+import io.metastore.pool.Survey;
+import io.metastore.pool.Survey.Claim;
+import io.metastore.text.ExplainedFailure;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Undoes a {@link Move} whose target has not taken over, also while that runs.
+ *
+ * @param awaitsAddress whether another program moves the host names
+ * @param warnings gets a sentence for each
+ */
+public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<String> warnings) {
+    /**
+     * For another program to set an address back, before a client meets a cluster without the
+     * tenant.
+     */
+    private static final long AWAIT_BACK_MILLIS = 3000;
+
+    /**
+     * Returns where the tenant stays; null if it had been removed, and only copies were left.
+     *
+     * @param targetGone whether a person vouches that the target never serves the tenant
+     */
+    public @Nullable Claim run(boolean targetGone) {
+        Survey survey = pool.survey();
+        List<Claim> copies = copies(survey, Long.MAX_VALUE);
+        if (survey.isOrphaned(name)) {
+            copies.forEach(this::discard);
+            return null;
+        }
+        Claim owner = survey.owner(name);
+        if (survey.left(name) != null || owner.is(ARRIVED)) {
+            throw new ExplainedFailure(takenOver(owner.cluster()));
+        }
+        Claim back = giveBack(owner, copies, Long.MAX_VALUE, targetGone);
+        survey.silences()
+                .forEach(silence -> warnings.accept("a copy may remain, because " + silence));
+        return back;
+    }
+
+    /**
+     * Undoes the failed move whose copy has this generation, and no later one. Says what holds now.
+     */
+    String undo(long generation) {
+        Survey survey = pool.survey();
+        List<Claim> copies = copies(survey, generation);
+        try {
+            if (survey.isOrphaned(name)) {
+                copies.forEach(this::discard);
+                return "The tenant has been removed, and so has its copy.";
+            }
+            Claim owner = survey.owner(name);
+            if (survey.left(name) != null || owner.is(ARRIVED)) {
+                throw new Blocked(takenOver(owner.cluster()));
+            }
+            return "The tenant is in the cluster %s."
+                    .formatted(giveBack(owner, copies, generation, false).cluster());
+        } catch (ExplainedFailure e) {
+            throw e instanceof Blocked ? e : cannot(e);
+        }
+    }
+
+    private List<Claim> copies(Survey survey, long generationMax) {
+        return survey.claims(name).stream()
+                .filter(
+                        claim ->
+                                claim.is(COPYING, ARRIVING)
+                                        && claim.tenant().getGeneration() <= generationMax)
+                .toList();
+    }
+
+    private static String takenOver(String cluster) {
+        return "%1$s has taken over, so the move cannot be undone. Finish it with --to %1$s"
+                .formatted(cluster);
+    }
+
+    private static Blocked cannot(RuntimeException cause) {
+        return new Blocked(
+                "cannot undo the move: %s\nClients may be blocked. Repeat the command."
+                        .formatted(cause.getMessage()));
+    }
+
+    /**
+     * @param below an original of this generation or a later one stays as it is
+     */
+    private Claim giveBack(Claim owner, List<Claim> copies, long below, boolean targetGone) {
+        try (var source = new TenantAt(pool, owner.cluster(), name)) {
+            var back =
+                    new Claim(
+                            source.cluster,
+                            source.persist(() -> takeBack(source, copies, below, targetGone)));
+            pointBack(back, copies);
+            if (awaitsAddress) {
+                source.inside.host().sleep(AWAIT_BACK_MILLIS);
+            }
+            copies.forEach(this::discard);
+            return back;
+        } catch (ExplainedFailure e) {
+            throw cannot(e);
+        }
+    }
+
+    /** The epoch of the source is read before the copies are cancelled (ADR 0060). */
+    private TenantInfo takeBack(
+            TenantAt source, List<Claim> copies, long below, boolean targetGone) {
+        StandbyStatusResponse status = source.inside.status();
+        StandbyState state = status.getState();
+        TenantInfo seen = source.read();
+        if (seen.getGeneration() >= below) {
+            return seen;
+        }
+        if (seen.getPlace() == TenantPlace.GONE) {
+            throw new TenantAt.Final(takenOver(seen.getOtherCluster()));
+        }
+        boolean unsure = state.getYielded();
+        for (Claim copy : copies) {
+            unsure &= !cancel(copy, seen, state);
+        }
+        if (unsure && !targetGone) {
+            String target =
+                    seen.getOtherCluster().isEmpty() ? state.getPrimary() : seen.getOtherCluster();
+            throw new TenantAt.Final(
+                    "%s may have taken over, but does not respond or has no copy. If it never serves the tenant again, use --abort --target-gone"
+                            .formatted(target));
+        }
+        if (state.getYielded()) {
+            source.inside.changeMode(Site.change(Action.RESUME, status));
+        } else if (state.getMode() != Mode.PRIMARY) {
+            throw new TenantAt.Final(
+                    "it is a standby of %s; see metastore standby promote"
+                            .formatted(state.getPrimary()));
+        }
+        // Another generation stops a running move, and outranks a copy that does not respond.
+        return source.place(seen, TenantPlace.HERE, seen.getGeneration() + 2, "");
+    }
+
+    /** Returns whether it is the copy to which the original has yielded. */
+    private boolean cancel(Claim copy, TenantInfo original, StandbyState yielded) {
+        try (var target = new TenantAt(pool, copy.cluster(), name)) {
+            if (target.find() == null) {
+                return false;
+            }
+            StandbyStatusResponse status = target.inside.status();
+            if (status.getState().hasPromotion()) {
+                throw new TenantAt.Final(takenOver(copy.cluster()));
+            }
+            if (status.getState().getMode() != Mode.PRIMARY) {
+                target.inside.changeMode(Site.change(Action.CANCEL, status));
+            }
+            // A snapshot keeps only the name of the cluster.
+            return yielded.getPrimaryClusterId() == 0
+                    ? copy.succeeds(original) && copy.cluster().equals(original.getOtherCluster())
+                    : yielded.getPrimaryClusterId() == status.getClusterId();
+        }
+    }
+
+    private void discard(Claim copy) {
+        try (var target = new TenantAt(pool, copy.cluster(), name)) {
+            target.discardBelow(copy.tenant().getGeneration() + 1);
+        }
+    }
+
+    /** Sets the address. Another command may have gone on meanwhile, so it then looks again. */
+    void point(Claim to) {
+        if (!pool.point(name, to.hosts(), to.cluster())) {
+            warnings.accept(
+                    "HAProxy is not running; it reads the address of %s when it starts"
+                            .formatted(name));
+        }
+        pool.survey()
+                .addressee(name)
+                .filter(due -> !due.cluster().equals(to.cluster()))
+                .ifPresent(this::point);
+    }
+
+    /** An address that has never moved needs no command that works. */
+    private void pointBack(Claim source, List<Claim> copies) {
+        try {
+            point(source);
+        } catch (ExplainedFailure e) {
+            if (copies.size() != 1) {
+                throw e;
+            }
+            try (var target = new TenantAt(pool, copies.get(0).cluster(), name)) {
+                if (!source.hosts().stream()
+                        .allMatch(host -> target.knock(host).equals(TenantAt.ELSEWHERE))) {
+                    throw e;
+                }
+                warnings.accept(
+                        "the address cannot be set back, but from here it does not lead to "
+                                + target.cluster);
+            }
+        }
+    }
+}

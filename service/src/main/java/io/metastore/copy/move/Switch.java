@@ -1,0 +1,157 @@
+package io.metastore.copy.move;
+
+import io.grpc.Status;
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.StandbyState;
+import io.metastore.api.admin.StandbyState.Mode;
+import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.copy.Host;
+import io.metastore.copy.Site;
+import io.metastore.copy.feed.FeedBreak;
+import io.metastore.copy.follower.Epoch;
+import io.metastore.copy.follower.ImportSender;
+import io.metastore.copy.follower.LastChanges;
+import io.metastore.text.ExplainedFailure;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.OptionalLong;
+
+/**
+ * Hands the writes from the source to its standby. It takes over from the follower, closes the
+ * fence, copies the rest, and promotes the target in the epoch that it began before it closed the
+ * fence. It has no state of its own, so it can be repeated after a kill (ADR 0060).
+ */
+public final class Switch {
+    private static final long RETRY_MILLIS = 100;
+
+    /** The switch is not to be tried again. */
+    public static final class GivenUp extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public GivenUp(String reason) {
+            super(reason);
+        }
+    }
+
+    /** The switch can be neither finished nor undone without a person. */
+    public static final class Undecided extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public Undecided(String reason) {
+            super(reason);
+        }
+    }
+
+    private final Site source;
+    private final Site target;
+    private final Host host;
+    private final long sourceId;
+    private final long cancellations;
+    private final Fence fence;
+    private long deadlineMillis;
+    private OptionalLong pausedSince = OptionalLong.empty();
+    private String lastFailure = "the standby is still behind";
+
+    /**
+     * @param begun the state of the target when the command began
+     */
+    public Switch(Site source, Site target, StandbyState begun, Fence fence) {
+        this.source = source;
+        this.target = target;
+        this.host = source.host();
+        this.sourceId = begun.getPrimaryClusterId();
+        this.cancellations = begun.getCancellations();
+        this.fence = fence;
+    }
+
+    /**
+     * Returns the status of the new primary.
+     *
+     * @throws GivenUp with the fence perhaps still closed
+     */
+    public StandbyStatusResponse run(Duration timeout, Path work) {
+        deadlineMillis = host.steadyMillis() + timeout.toMillis();
+        while (true) {
+            try {
+                return attempt(timeout, work);
+            } catch (FeedBreak | Epoch.Rejected e) {
+                throw new GivenUp(String.valueOf(e.getMessage()));
+            } catch (ExplainedFailure | ImportSender.Displaced | IOException e) {
+                lastFailure = String.valueOf(e.getMessage());
+                if (Status.fromThrowable(e).getCode() == Status.Code.NOT_FOUND) {
+                    throw new GivenUp("another command has aborted it, or has removed the tenant");
+                }
+                checkTime();
+                host.sleep(RETRY_MILLIS);
+            }
+        }
+    }
+
+    /** For how long writes have paused; empty if they have not. */
+    public OptionalLong pausedMillis() {
+        return pausedSince.stream().map(since -> host.steadyMillis() - since).findFirst();
+    }
+
+    private StandbyStatusResponse attempt(Duration timeout, Path work)
+            throws FeedBreak, IOException {
+        StandbyStatusResponse seen = target.status();
+        if (isPromoted(seen.getState(), sourceId)) {
+            return seen;
+        }
+        requireStandby(seen.getState());
+        if (seen.getState().getCancellations() != cancellations) {
+            throw new GivenUp("another command has aborted it");
+        }
+        if (fence.hasStoppedSealed(seen.getState())) {
+            return promote(seen);
+        }
+        try (var copy = new LastChanges(source, target, seen, work)) {
+            copy.open();
+            // The slow parts come before the pause: connections, the list of leases, the users.
+            copy.catchUp(this::checkTime);
+            fence.prepare(copy, this::checkTime);
+            if (pausedSince.isEmpty()) {
+                pausedSince = OptionalLong.of(host.steadyMillis());
+                deadlineMillis = host.steadyMillis() + timeout.toMillis();
+            }
+            fence.close();
+            return promote(fence.awaitEnd(copy, this::checkTime));
+        }
+    }
+
+    /** Whether a switch from this source has been completed. */
+    public static boolean isPromoted(StandbyState target, long sourceId) {
+        return target.hasPromotion()
+                && !target.getPromotion().getForced()
+                && target.getPrimaryClusterId() == sourceId;
+    }
+
+    private void requireStandby(StandbyState state) {
+        if (state.getMode() != Mode.STANDBY
+                || state.getYielded()
+                || state.getPrimaryClusterId() != sourceId) {
+            throw new GivenUp("%s is no longer a standby of %s".formatted(target, source));
+        }
+    }
+
+    private StandbyStatusResponse promote(StandbyStatusResponse all) {
+        return target.changeMode(Site.change(Action.PROMOTE, all).setRevision(all.getRevision()));
+    }
+
+    private void checkTime() {
+        if (host.steadyMillis() - fence.waitedMillis() > deadlineMillis) {
+            throw new GivenUp("--timeout has passed: " + lastFailure);
+        }
+    }
+
+    /** Lets the source take writes again, and throws if the target may be a primary. */
+    public void undo() {
+        fence.open(
+                () -> {
+                    StandbyStatusResponse seen = target.status();
+                    requireStandby(seen.getState());
+                    target.changeMode(Site.change(Action.CANCEL, seen));
+                });
+    }
+}
