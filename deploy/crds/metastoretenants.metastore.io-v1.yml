@@ -965,6 +965,9 @@ spec:
               size:
                 description: "Size of the data with its history, rounded up."
                 type: "string"
+              waitedOnStandby:
+                description: "Its cluster was a standby, so it is never added empty."
+                type: "boolean"
             type: "object"
         type: "object"
         x-kubernetes-validations:

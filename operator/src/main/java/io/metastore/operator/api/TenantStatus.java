@@ -18,6 +18,8 @@ public record TenantStatus(
                 @Nullable String movingTo,
         @JsonPropertyDescription("Secret with ca.crt, tls.crt, tls.key and endpoints.")
                 @Nullable String secretName,
+        @JsonPropertyDescription("Its cluster was a standby, so it is never added empty.")
+                @Nullable Boolean waitedOnStandby,
         @JsonPropertyDescription("Name of the DataStore for Kamaji.") @Nullable String dataStore,
         @JsonPropertyDescription("Size of the data with its history, rounded up.")
                 @Nullable String size,
@@ -26,5 +28,5 @@ public record TenantStatus(
                 @Nullable ContinuousStatus backup,
         @Nullable List<Condition> conditions) {
     static final TenantStatus NONE =
-            new TenantStatus(null, null, null, null, null, null, null, null, null, null);
+            new TenantStatus(null, null, null, null, null, null, null, null, null, null, null);
 }

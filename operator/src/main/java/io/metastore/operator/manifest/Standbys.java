@@ -89,6 +89,11 @@ public final class Standbys {
         return cluster.getSpec().tenants() != null && level != null && level >= TenantsSpec.LEVEL;
     }
 
+    public static boolean coversTenants(Job promotion) {
+        var pod = promotion.getSpec().getTemplate().getSpec();
+        return pod.getContainers().get(0).getArgs().contains("--all-tenants");
+    }
+
     /** The program must know the flag, but the upgrade to its level need not be finished. */
     private static boolean promotesTenants(MetaStoreCluster cluster) {
         ClusterStatus status = cluster.getStatus();

@@ -94,7 +94,12 @@ final class Promotions {
             return new Progress(
                     null, Optional.ofNullable(abort).map(present -> undo(present, job == null)));
         }
-        if (primary) {
+        // Only the job knows which tenants the old primary had.
+        boolean done =
+                job != null && !outdated && Standbys.coversTenants(job)
+                        ? isPrimary(report) && JobState.of(job) == JobState.COMPLETE
+                        : primary;
+        if (done) {
             return new Progress(
                     wanted,
                     Finding.holds(
@@ -152,7 +157,8 @@ final class Promotions {
             return Finding.fails(
                     CONDITION,
                     "TenantsLeftOut",
-                    "tenants are still standbys; a program below level 8 promotes none. " + AGAIN);
+                    "tenants are still standbys. Remove those that the old primary no longer had with metastore tenant remove. A program below level 8 promotes none. "
+                            + AGAIN);
         }
         return Finding.fails(
                 CONDITION,

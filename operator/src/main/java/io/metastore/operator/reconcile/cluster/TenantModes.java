@@ -49,7 +49,7 @@ record TenantModes(TenantCalls calls) {
      */
     static Finding finding(TenantNumbers tenants, boolean primary) {
         String text =
-                "of %d tenants, %d are standbys and %d wait for their data; metastore tenant list names them"
+                "of %d tenants, %d are standbys and %d wait for their data; metastore tenant list names them. A tenant that was removed at the primary stays a standby until metastore tenant remove"
                         .formatted(tenants.total(), tenants.standbys(), tenants.awaitingData());
         if (tenants.awaitingData() > 0) {
             return new Finding(CONDITION, "False", "AwaitingData", text, primary);

@@ -55,6 +55,7 @@ public final class TenantPass {
     private @Nullable String movingTo;
     private Progress progress;
     private @Nullable String secretName;
+    private @Nullable Boolean waitedOnStandby;
     private @Nullable String dataStore;
 
     /** What all passes work with. */
@@ -78,6 +79,7 @@ public final class TenantPass {
         standIn = StandIns.of(tenant, null);
         name = tenant.statusOrNone().name();
         secretName = tenant.statusOrNone().secretName();
+        waitedOnStandby = tenant.statusOrNone().waitedOnStandby();
         dataStore = tenant.statusOrNone().dataStore();
     }
 
@@ -99,6 +101,7 @@ public final class TenantPass {
                 home,
                 movingTo,
                 secretName,
+                waitedOnStandby,
                 dataStore,
                 info.map(told -> size(told.getSizeBytes())).orElse(null),
                 info.map(told -> size(told.getSettings().getLimits().getQuotaBytes()))
@@ -130,9 +133,11 @@ public final class TenantPass {
         Link found = keeper.link(cluster, tenant);
         link = found;
         TenantKeeper.requireNotPaused(cluster);
-        if (cluster.getSpec().standby() != null
-                && state.map(ClusterStatus::standby).map(StandbyStatus::mode).orElse(null)
-                        != Mode.Primary) {
+        Mode mode = state.map(ClusterStatus::standby).map(StandbyStatus::mode).orElse(null);
+        if (cluster.getSpec().standby() != null && mode != Mode.Primary) {
+            if (mode != null) {
+                waitedOnStandby = true;
+            }
             throw new TenantObstacle(
                     "Standby", "the cluster is a standby, whose tenants are those of its primary");
         }
@@ -191,9 +196,10 @@ public final class TenantPass {
                         .map(TenantSpec.Authority::secretName)
                         .orElse(null);
         Authority authority = given == null ? certificates.authority(standIn) : authorityIn(given);
+        boolean hadData = secretName != null || waitedOnStandby != null;
         // Only then may it issue anything: the cluster refuses its own authority, whose root is the
         // administrator.
-        Link admitted = keeper.admit(found, authority, limits, address, secretName != null);
+        Link admitted = keeper.admit(found, authority, limits, address, hadData);
         link = admitted;
         certificates.keepRootOfTenant(standIn, authority, Names.of(cluster), address);
         secretName = Names.of(standIn).rootSecret();

@@ -225,6 +225,30 @@ final class StandbyTest extends ReconcilerFixture {
     }
 
     @Test
+    void a_failover_is_not_complete_if_its_job_misses_a_tenant() {
+        followWithATenant(8);
+        promote("AcceptDataLoss");
+        is(Mode.Primary, Stage.Promoted, 0);
+        hasTenant("shop.acme", "primary", false);
+
+        twice();
+        assertThat(conditionOf("Promoted").getReason()).isEqualTo("Promoting");
+        endJob("Failed");
+        assertThat(conditionOf("Promoted").getReason()).isEqualTo("PromotionFailed");
+    }
+
+    @Test
+    void a_tenant_that_the_old_primary_has_removed_does_not_fail_a_switch() {
+        followWithATenant(8);
+        promote("Switch");
+        is(Mode.Primary, Stage.Promoted, 0);
+        endJob("Complete");
+
+        assertThat(conditionOf("Promoted").getStatus()).isEqualTo("True");
+        assertThat(conditionOf("TenantsWritable").getMessage()).contains("tenant remove");
+    }
+
+    @Test
     void tenants_that_an_old_program_leaves_out_are_reported() {
         followWithATenant(7);
         promote("Switch");

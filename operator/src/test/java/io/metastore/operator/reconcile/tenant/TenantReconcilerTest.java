@@ -317,6 +317,22 @@ final class TenantReconcilerTest extends ReconcilerFixture {
     }
 
     @Test
+    void a_tenant_that_a_promoted_standby_lacks_is_not_added_empty() {
+        for (String mode : List.of("Standby", "Primary")) {
+            specify("{replicas: 1, standby: {from: 'https://old:2379'}, %s}".formatted(ALLOWING));
+            cluster.setStatus(
+                    Serialization.unmarshal(
+                            "---\n{level: 8, standby: {mode: %s}}".formatted(mode),
+                            ClusterStatus.class));
+            client.resource(cluster).delete();
+            client.resource(cluster).create();
+            ask("");
+        }
+
+        assertThat(reason("Ready")).isEqualTo("AwaitingData");
+    }
+
+    @Test
     void the_secret_stays_the_same_when_a_new_cluster_takes_the_place_of_the_old() {
         // The fake server has given it another UID.
         client.resource(cluster).serverSideApply();
