@@ -37,6 +37,9 @@ public final class EachTenant implements Health, AutoCloseable {
     /** A tenant that was added so long ago must not go unnoticed. */
     private static final long UNLISTED_MILLIS_MAX = 20_000;
 
+    /** After so many failed visits in a row, a tenant is not ready, whatever its job says. */
+    private static final int FAILURES_MAX = 8;
+
     private static final int WORKERS = 16;
 
     /** So many of the workers may be busy with long visits. */
@@ -84,6 +87,7 @@ public final class EachTenant implements Health, AutoCloseable {
         @Nullable TenantInfo copied;
 
         String failure = "";
+        long failures;
         long retryMillis = Long.MIN_VALUE;
         boolean busy;
 
@@ -308,6 +312,7 @@ public final class EachTenant implements Health, AutoCloseable {
                         ? visit.tenant()
                         : null;
         slot.failure = failure;
+        slot.failures = failure.isEmpty() ? 0 : slot.failures + 1;
         if (!failure.isEmpty()) {
             slot.retryMillis = host.steadyMillis() + RETRY_MILLIS;
         } else if (!visit.mayTakeLong() && slot.job.hasLongWork()) {
@@ -320,7 +325,8 @@ public final class EachTenant implements Health, AutoCloseable {
         SortedMap<String, String> behind = new TreeMap<>();
         slots.forEach(
                 (name, slot) -> {
-                    if (visiting && !slot.job.status().isReady()) {
+                    if (visiting
+                            && (slot.failures >= FAILURES_MAX || !slot.job.status().isReady())) {
                         behind.put(
                                 name,
                                 slot.failure.isEmpty()

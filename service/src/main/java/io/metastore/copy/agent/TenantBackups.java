@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * that of "default" writes them all.
  */
 public final class TenantBackups implements EachTenant.Work {
+    /** A rule that deletes old files also takes the names. Noting them again writes only those. */
+    private static final long NOTE_MILLIS = 10 * 60_000;
+
     final Location location;
     final AgentSettings settings;
     final Path work;
@@ -27,6 +30,7 @@ public final class TenantBackups implements EachTenant.Work {
     private final AgentStatus own;
     private final boolean included;
     private volatile @Nullable Set<String> noted;
+    private long notedMillis;
 
     /**
      * @param own the status of the backup of "default"
@@ -47,8 +51,9 @@ public final class TenantBackups implements EachTenant.Work {
         if (own.standsBy) {
             return false;
         }
-        if (!names.equals(noted)) {
-            if (!included && !names.isEmpty()) {
+        boolean changed = !names.equals(noted);
+        if (changed || (!names.isEmpty() && host.steadyMillis() - notedMillis > NOTE_MILLIS)) {
+            if (changed && !included && !names.isEmpty()) {
                 own.log.log(
                         "warning: the cluster has tenants besides default, and this backup has none of them: "
                                 + TenantNames.some(names));
@@ -58,6 +63,7 @@ public final class TenantBackups implements EachTenant.Work {
                     names,
                     included ? TenantLocations.State.KEPT : TenantLocations.State.OMITTED);
             noted = names;
+            notedMillis = host.steadyMillis();
         }
         return included;
     }

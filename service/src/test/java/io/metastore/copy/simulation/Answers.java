@@ -208,6 +208,11 @@ final class Answers {
             if (!cluster.tenants.containsKey(set.getName())) {
                 throw Status.NOT_FOUND.asRuntimeException();
             }
+            if (cluster.tenants.get(set.getName()).refusesSettings) {
+                throw Status.INVALID_ARGUMENT
+                        .withDescription("another tenant has this host name")
+                        .asRuntimeException();
+            }
             assertThat(set.getSettings().getCopied()).isTrue();
             cluster.setTenant(set.getName(), set.getSettings());
             return TenantResponse.getDefaultInstance();

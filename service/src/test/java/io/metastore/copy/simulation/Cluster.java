@@ -57,6 +57,8 @@ class Cluster {
     final Set<String> formerHosts = new TreeSet<>();
     TenantSettings settings = TenantSettings.getDefaultInstance();
 
+    boolean refusesSettings;
+
     /** How many requests have reached it. */
     long requests;
 

@@ -168,6 +168,32 @@ class TenantCopiesTest {
     }
 
     @Test
+    void a_name_that_a_rule_has_deleted_is_noted_again() {
+        start(stage.agent);
+        stage.bucket.lose("tenant-names/acme+kept");
+
+        world.sleep(11 * MINUTE);
+
+        assertThat(stage.bucket.names("tenant-names")).containsExactly("tenant-names/acme+kept");
+    }
+
+    @Test
+    void the_follower_is_not_ready_while_the_standby_refuses_the_settings_of_a_tenant() {
+        start(stage.follower);
+        Cluster copy = stage.standby.tenants.get("acme");
+
+        copy.refusesSettings = true;
+        tenancy.changeSettings("acme");
+        world.sleep(40 * SECOND);
+        assertThat(stage.follower.readiness()).contains("behind", "acme", "this host name");
+
+        copy.refusesSettings = false;
+        world.sleep(10 * SECOND);
+        assertThat(stage.follower.isReady()).isTrue();
+        tenancy.assertFollowed();
+    }
+
+    @Test
     void the_lost_base_of_an_idle_tenant_is_replaced() throws IOException {
         start(stage.agent);
         stage.bucket.names("tenants/acme/bases").forEach(stage.bucket::lose);
