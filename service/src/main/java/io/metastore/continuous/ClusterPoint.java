@@ -1,5 +1,6 @@
 package io.metastore.continuous;
 
+import com.google.common.collect.Sets;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.backup.RestoreOptions;
 import io.metastore.backup.TenantLoader;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterPoint {
     private static final String AWAITS =
             "these tenants serve nobody until metastore tenant restore gives them data, because the backup has none of that time";
+    private static final String WITHHELD = "these tenants await their data, as you asked";
     private static final String BEHIND = "the backup lacks the last changes of these tenants";
+    private static final String LEFT_OUT =
+            "left out, because they were removed at some time; metastore tenant restore brings them back";
     private static final String BARE =
             "an earlier release has made this backup, without host names, authorities and limits. Give them with metastore tenant set before clients connect, who would reach the tenant default";
 
@@ -36,6 +41,9 @@ public final class ClusterPoint {
 
     /** The names of tenants, by what they lack. */
     private final Map<String, List<String>> lacks = new TreeMap<>();
+
+    /** The only tenants that may await their data; null if any may. */
+    private @Nullable List<String> agreed;
 
     /**
      * Finds the points of the tenants.
@@ -73,18 +81,14 @@ public final class ClusterPoint {
                                 point.timeMillis() > 0
                                         ? point.timeMillis()
                                         : point.chapter().getLastMark().getTimeMillis());
-        TenantLocations.in(catalog.location().shelf())
-                .forEach(
-                        (name, state) -> {
-                            if (state == TenantLocations.State.REMOVED) {
-                                lack(
-                                        "left out, because they were removed at some time; metastore tenant restore brings them back",
-                                        name);
-                            } else {
-                                names.addTenantsBuilder().setName(name);
-                                lack(BARE, name);
-                            }
-                        });
+        for (var tenant : TenantLocations.in(catalog.location().shelf()).entrySet()) {
+            if (tenant.getValue() == TenantLocations.State.REMOVED) {
+                lack(LEFT_OUT, tenant.getKey());
+            } else {
+                names.addTenantsBuilder().setName(tenant.getKey());
+                lack(BARE, tenant.getKey());
+            }
+        }
         return names.build();
     }
 
@@ -114,6 +118,16 @@ public final class ClusterPoint {
         lacks.computeIfAbsent(what, first -> new ArrayList<>()).add(tenant);
     }
 
+    /**
+     * Lets tenants await their data. With several members, {@link #load} then fails if another one
+     * lacks its data too, because the other members may be able to read that.
+     */
+    public void withhold(List<String> tenants, boolean severalMembers) {
+        agreed = severalMembers ? tenants : null;
+        tenants.stream().filter(data::containsKey).forEach(name -> lack(WITHHELD, name));
+        tenants.forEach(data::remove);
+    }
+
     /** Complete when the state has been loaded. */
     public List<String> warnings() {
         return lacks.entrySet().stream()
@@ -136,16 +150,10 @@ public final class ClusterPoint {
      */
     public long highestRevision() {
         long highest = catalog.head().header().getHighestRevision();
-        for (TenantInfo tenant : roll.getTenantsList()) {
-            Data own = data.get(tenant.getName());
-            if (own != null) {
-                highest =
-                        Math.max(
-                                highest,
-                                point.revision()
-                                        + own.catalog().head().header().getHighestRevision()
-                                        - own.point().revision());
-            }
+        for (Data own : data.values()) {
+            long ahead =
+                    own.catalog().head().header().getHighestRevision() - own.point().revision();
+            highest = Math.max(highest, point.revision() + ahead);
         }
         return highest;
     }
@@ -156,29 +164,30 @@ public final class ClusterPoint {
         var loader = new TenantLoader(engine);
         for (TenantInfo tenant : roll.getTenantsList()) {
             Data own = data.get(tenant.getName());
-            long id =
-                    own == null
-                            ? tenant.getClusterId()
-                            : own.point().chapter().getPosition().getClusterId();
-            long seed =
-                    id == 0
-                            ? tenant.getName().hashCode() | 1
-                            : id ^ point.chapter().getPosition().getClusterId();
+            long id = own == null ? tenant.getClusterId() : idOf(own.point());
+            long seed = id == 0 ? tenant.getName().hashCode() | 1 : id ^ idOf(point);
             TenantRecord record = TenantLoader.record(tenant, seed);
+            Replay replay =
+                    own == null ? null : new Replay(own.catalog(), own.point(), room, progress);
             try {
-                loader.add(
-                        record,
-                        own == null
-                                ? null
-                                : rows ->
-                                        new Replay(own.catalog(), own.point(), room, progress)
-                                                .load(rows, options));
+                loader.add(record, replay == null ? null : rows -> replay.load(rows, options));
             } catch (LocationException e) {
                 loader.add(record, null);
+                data.remove(tenant.getName());
                 lack(AWAITS, "%s (%s)".formatted(tenant.getName(), e.getMessage()));
             }
         }
+        Set<String> awaiting = Sets.difference(Rolls.byName(roll).keySet(), data.keySet());
+        if (agreed != null && !agreed.containsAll(awaiting)) {
+            throw new LocationException(
+                    "%s. All members must get the same data: mend the location, or restore every member, also those that are done, with --without-data %s"
+                            .formatted(String.join("; ", warnings()), String.join(",", awaiting)));
+        }
         loader.end(roll.getFormerHosts().getValuesList(), 0);
         engine.flush();
+    }
+
+    private static long idOf(RestorePoint point) {
+        return point.chapter().getPosition().getClusterId();
     }
 }

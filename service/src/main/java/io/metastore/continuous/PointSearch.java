@@ -47,7 +47,8 @@ public final class PointSearch {
      * @param clusterId that of the tenant; 0 for any
      * @param millis {@link Long#MAX_VALUE} for its newest point
      */
-    static RestorePoint upTo(Catalog catalog, long clusterId, long millis) throws IOException {
+    public static RestorePoint upTo(Catalog catalog, long clusterId, long millis)
+            throws IOException {
         var search = new PointSearch(catalog, 0);
         int best = -1;
         long bestMillis = 0;
@@ -65,7 +66,8 @@ public final class PointSearch {
             }
         }
         if (best < 0 || (!search.covers(best, millis) && search.damageAfter(best) != null)) {
-            throw search.failure(best, "it has no base of that time");
+            throw search.failure(
+                    best, "it has no base of that time since it was added or restored");
         }
         return millis == Long.MAX_VALUE
                 ? RestorePoint.endOf(search.chapters.get(best))

@@ -1,5 +1,7 @@
 package io.metastore.continuous;
 
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.feed.TenantRoll;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -127,6 +129,19 @@ public final class TenantLocations {
      */
     public static SortedMap<String, State> in(Shelf cluster) throws IOException {
         return parse(files(cluster));
+    }
+
+    /** Also those whose names a rule has deleted. It reads the segments since the last base. */
+    public static SortedMap<String, State> in(Catalog cluster) throws IOException {
+        SortedMap<String, State> tenants = in(cluster.location().shelf());
+        TenantRoll roll = Rolls.of(cluster, null);
+        for (TenantInfo tenant : roll == null ? List.<TenantInfo>of() : roll.getTenantsList()) {
+            // The location of a tenant lists that tenant itself.
+            if (tenant.getClusterId() != cluster.head().header().getPosition().getClusterId()) {
+                tenants.putIfAbsent(tenant.getName(), State.KEPT);
+            }
+        }
+        return tenants;
     }
 
     private static Set<String> files(Shelf cluster) throws IOException {

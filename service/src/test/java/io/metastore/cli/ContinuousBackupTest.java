@@ -19,6 +19,7 @@ import io.metastore.continuous.Location;
 import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.SegmentWriter;
+import io.metastore.disk.DirectoryTree;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.memory.MemoryEngine;
@@ -69,10 +70,19 @@ class ContinuousBackupTest {
         final SegmentWriter writer;
         final MemoryEngine engine = new MemoryEngine();
         final MvccStore keys = new MvccStore(engine);
+        final long clusterId;
         int second;
 
+        /** The tenants that its marks list. */
+        List<Feed> tenants = List.of();
+
         Feed(@Nullable BackupKey key) throws IOException {
-            location = Location.create(new DirectoryShelf(place()), key);
+            this(Location.create(new DirectoryShelf(place()), key), 0);
+        }
+
+        Feed(Location location, long clusterId) throws IOException {
+            this.location = location;
+            this.clusterId = clusterId;
             writer =
                     new SegmentWriter(
                             location,
@@ -117,14 +127,27 @@ class ContinuousBackupTest {
         }
 
         void mark() throws IOException {
-            add(
-                    Changes.newBuilder()
-                            .setRevision(keys.revision())
-                            .setTimeMillis(START.plusSeconds(second++).toEpochMilli() - 50));
+            long millis = START.plusSeconds(second++).toEpochMilli() - 50;
+            var mark = Changes.newBuilder().setRevision(keys.revision()).setTimeMillis(millis);
+            for (Feed tenant : tenants) {
+                mark.getRollBuilder()
+                        .setAll(true)
+                        .setListedMillis(millis)
+                        .addTenantsBuilder()
+                        .setName("acme")
+                        .setClusterId(tenant.clusterId)
+                        .setRevision(tenant.keys.revision());
+            }
+            add(mark);
         }
 
         void add(Changes.Builder step) throws IOException {
-            writer.add(step.build(), Position.newBuilder().setRevision(keys.revision()).build());
+            writer.add(
+                    step.build(),
+                    Position.newBuilder()
+                            .setClusterId(clusterId)
+                            .setRevision(keys.revision())
+                            .build());
         }
     }
 
@@ -133,6 +156,16 @@ class ContinuousBackupTest {
         var feed = new Feed(null);
         feed.puts(10);
         return feed;
+    }
+
+    /** A cluster with the tenant acme, whose file in tenant-names a rule has deleted. */
+    private Feed withTenant() throws IOException {
+        var cluster = new Feed(null);
+        var acme = new Feed(cluster.location.createTenant("acme"), 5);
+        acme.puts(4);
+        cluster.tenants = List.of(acme);
+        cluster.puts(10);
+        return cluster;
     }
 
     private Path place() {
@@ -399,6 +432,74 @@ class ContinuousBackupTest {
                 .contains(
                         "--timeline 1 --to-time 2020-01-05T09:41:03Z --bump-revision 3999999996 --mark-compacted");
         assertThat(tool.run("check", directory.resolve("data").toString())).as(tool.out()).isZero();
+    }
+
+    @Test
+    void a_tenant_is_found_without_its_name_file() throws IOException {
+        withTenant();
+
+        assertThat(run("backup verify")).as(tool.err()).isZero();
+        assertThat(tool.out()).contains("tenant acme: base");
+        assertThat(run("backup prune", "--keep=1d")).as(tool.err()).isZero();
+        assertThat(tool.out()).contains("tenant acme: Nothing");
+        assertThat(run("backup export", "--tenant=acme")).as(tool.err()).isZero();
+        assertThat(tool.out()).contains("at4");
+        assertThat(run("backup export", "--tenant=other")).isOne();
+        assertThat(tool.err()).contains("has no tenant other, but default, acme");
+    }
+
+    @Test
+    void verify_fails_for_a_tenant_that_stays_behind() throws IOException {
+        Feed cluster = withTenant();
+        var unused = cluster.tenants.get(0).write("never stored");
+
+        cluster.puts(10);
+        assertThat(run("backup verify")).as(tool.err()).isZero();
+
+        cluster.puts(60);
+        assertThat(run("backup verify")).isOne();
+        assertThat(tool.err())
+                .contains("tenant acme: its backup is behind, and ends at revision 5");
+    }
+
+    @Test
+    void verify_fails_for_a_tenant_without_a_base_since_its_restore() throws IOException {
+        Feed cluster = withTenant();
+        var restored =
+                new Feed(
+                        Location.create(new DirectoryShelf(directory.resolve("elsewhere")), null),
+                        6);
+        restored.puts(1);
+        cluster.tenants = List.of(restored);
+        cluster.puts(2);
+
+        assertThat(run("backup verify")).isOne();
+        assertThat(tool.err()).contains("tenant acme: it has no base");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bases", "segments"})
+    void several_members_must_agree_on_the_tenants_without_data(String folder) throws IOException {
+        withTenant();
+        assertThat(restoreMember("a", "--without-data=acme")).as(tool.err()).isZero();
+        assertThat(tool.out()).contains("of which 0 have their data", "--without-data acme");
+        DirectoryTree.delete(place().resolve("tenants/acme/" + folder));
+
+        assertThat(restoreMember("b", "--progress=false")).isOne();
+        assertThat(tool.err()).contains("restore every member", "--without-data acme");
+        assertThat(directory.resolve("b")).doesNotExist();
+
+        assertThat(restoreMember("b", "--without-data=acme")).as(tool.err()).isZero();
+    }
+
+    private int restoreMember(String name, String flag) {
+        return run(
+                "backup restore",
+                "--data-dir=" + directory.resolve(name),
+                "--name=" + name,
+                "--initial-cluster=a=http://a:1,b=http://b:1",
+                at(8),
+                flag);
     }
 
     @Test

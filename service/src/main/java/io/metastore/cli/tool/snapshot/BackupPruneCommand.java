@@ -2,7 +2,6 @@ package io.metastore.cli.tool.snapshot;
 
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
-import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.BackupFlags;
 import io.metastore.cli.tool.ExitCode;
@@ -10,10 +9,12 @@ import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.TenantLocations;
+import io.metastore.copy.AgentLog;
 import io.metastore.feed.Base;
 import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Times;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.ZoneId;
 import java.util.Optional;
 
@@ -42,37 +43,26 @@ public final class BackupPruneCommand {
     }
 
     private static int run(Invocation call) {
-        Arguments flags = call.arguments();
-        long millis = FlagDuration.of(flags, "keep").toMillis();
-        String place = flags.word(0);
-        boolean dryRun = flags.isOn("dry-run");
-        var options = new LocationOptions(flags);
-        call.console()
-                .print(
-                        options.use(
-                                place,
-                                (shelf, key) -> prune(options.open(shelf, key), millis, dryRun)));
+        var options = new LocationOptions(call.arguments());
+        long millis = FlagDuration.of(call.arguments(), "keep").toMillis();
+        return options.use(
+                call.arguments().word(0),
+                (shelf, key) -> run(call, options, options.open(shelf, key), millis));
+    }
+
+    private static int run(Invocation call, LocationOptions options, Location opened, long millis)
+            throws IOException {
+        boolean dryRun = call.arguments().isOn("dry-run");
+        call.console().print(prune(opened, millis, dryRun));
         int exitCode = ExitCode.OK;
-        for (String tenant : options.otherTenants(place).keySet()) {
+        for (String tenant : options.otherTenants(Catalog.read(opened)).keySet()) {
             try {
-                if (options.use(place, (shelf, key) -> TenantLocations.has(shelf, tenant))) {
-                    call.console()
-                            .print(
-                                    "tenant %s: %s"
-                                            .formatted(
-                                                    tenant,
-                                                    options.<String>use(
-                                                            place,
-                                                            (shelf, key) ->
-                                                                    prune(
-                                                                            Location.ofTenant(
-                                                                                    shelf, key,
-                                                                                    tenant),
-                                                                            millis,
-                                                                            dryRun))));
+                if (TenantLocations.has(opened.shelf(), tenant)) {
+                    String result = prune(opened.ofTenant(tenant), millis, dryRun);
+                    call.console().print("tenant %s: %s".formatted(tenant, result));
                 }
-            } catch (ExplainedFailure e) {
-                call.console().error("tenant %s: %s".formatted(tenant, e.getMessage()));
+            } catch (IOException | UncheckedIOException | ExplainedFailure e) {
+                call.console().error("tenant %s: %s".formatted(tenant, AgentLog.reason(e)));
                 exitCode = ExitCode.FAILURE;
             }
         }

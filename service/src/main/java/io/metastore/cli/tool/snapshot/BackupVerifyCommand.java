@@ -14,6 +14,7 @@ import io.metastore.cli.tool.JsonText;
 import io.metastore.cli.tool.TextTable;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.continuous.Catalog;
+import io.metastore.continuous.PointSearch;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.Rolls;
 import io.metastore.continuous.TenantLocations;
@@ -40,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Proves that a continuous backup can be restored. */
 public final class BackupVerifyCommand {
+    /** Beyond two intervals, the agent has this long to store a change of a tenant. */
+    private static final long BEHIND_MILLIS_MAX = 60_000;
+
     private final Invocation call;
 
     /** Begins each line about the location of a tenant. */
@@ -86,15 +90,13 @@ public final class BackupVerifyCommand {
 
     private int run() {
         var options = new LocationOptions(flags);
-        String place = flags.word(0);
         return options.use(
-                place,
-                (shelf, key) ->
-                        run(Catalog.read(options.open(shelf, key)), options.otherTenants(place)));
+                flags.word(0),
+                (shelf, key) -> run(Catalog.read(options.open(shelf, key)), options));
     }
 
-    private int run(Catalog catalog, SortedMap<String, TenantLocations.State> others)
-            throws IOException {
+    private int run(Catalog catalog, LocationOptions options) throws IOException {
+        SortedMap<String, TenantLocations.State> others = options.otherTenants(catalog);
         List<String> problems = verify(catalog, Rolls.of(catalog.location().cluster(), null), true);
         Map<String, Object> summary = new TreeMap<>(Map.of("problems", problems));
         String age = age();
@@ -155,13 +157,14 @@ public final class BackupVerifyCommand {
         Set<String> omitted =
                 Maps.filterValues(tenants, TenantLocations.State.OMITTED::equals).keySet();
         if (!omitted.isEmpty()) {
-            context.console()
-                    .error(
-                            "warning: the agent runs with --no-all-tenants, and leaves out "
-                                    + TenantNames.some(omitted));
+            String warning = "warning: the agent runs with --no-all-tenants, and leaves out ";
+            context.console().error(warning + TenantNames.some(omitted));
         }
         TenantRoll roll = Rolls.of(cluster, null);
         Map<String, TenantInfo> listed = roll == null ? Map.of() : Rolls.byName(roll);
+        long margin = BEHIND_MILLIS_MAX + 2 * cluster.head().header().getIntervalMillis();
+        long listedMillis = roll == null ? 0 : roll.getListedMillis();
+        TenantRoll due = Rolls.of(cluster, Instant.ofEpochMilli(listedMillis - margin));
         List<String> verified = new ArrayList<>();
         for (String tenant : tenants.keySet()) {
             boolean kept = tenants.get(tenant) == TenantLocations.State.KEPT;
@@ -172,14 +175,31 @@ public final class BackupVerifyCommand {
             try {
                 if (needed || TenantLocations.has(cluster.location().shelf(), tenant)) {
                     verified.add(tenant);
-                    own.verify(Catalog.read(cluster.location().ofTenant(tenant)), roll, needed)
-                            .forEach(problem -> problems.add(own.label + problem));
+                    Catalog catalog = Catalog.read(cluster.location().ofTenant(tenant));
+                    List<String> found = own.verify(catalog, roll, needed);
+                    found.forEach(problem -> problems.add(own.label + problem));
+                    if (found.isEmpty() && needed && listed.containsKey(tenant)) {
+                        requireRecent(catalog, listed.get(tenant).getClusterId(), due);
+                    }
                 }
             } catch (IOException | ExplainedFailure e) {
                 problems.add(own.label + AgentLog.reason(e));
             }
         }
         return verified;
+    }
+
+    /** Fails unless a restore finds the tenant, with at least the revision of an earlier roll. */
+    private static void requireRecent(Catalog own, long id, @Nullable TenantRoll due)
+            throws IOException {
+        long stored = PointSearch.upTo(own, id, Long.MAX_VALUE).revision();
+        for (TenantInfo was : due == null ? List.<TenantInfo>of() : due.getTenantsList()) {
+            if (was.getClusterId() == id && was.getRevision() > stored) {
+                throw new ExplainedFailure(
+                        "its backup is behind, and ends at revision %d; see the log of the agent"
+                                .formatted(stored));
+            }
+        }
     }
 
     /**

@@ -14,6 +14,7 @@ import io.metastore.feed.RevisionJump;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,8 @@ final class ContinuousRestore {
         this.severalMembers = severalMembers;
     }
 
-    RestoredState run(Location location, RestoredDirectory fresh, boolean disableAuth)
+    RestoredState run(
+            Location location, RestoredDirectory fresh, boolean disableAuth, List<String> withheld)
             throws IOException {
         Catalog catalog = Catalog.read(location);
         RestorePoint point = wanted.find(catalog, context.console());
@@ -53,12 +55,14 @@ final class ContinuousRestore {
         revision = point.revision();
         timeline = point.chapter().getTimeline();
         fixed = wanted.fixed(point);
+        fixed += withheld.isEmpty() ? "" : " --without-data " + String.join(",", withheld);
         if (severalMembers && !wanted.areFixed()) {
             throw new ToolUsageException(
                     "all members must be restored to the same point, and this one moves; use "
                             + fixed);
         }
         ClusterPoint all = settled(catalog, point);
+        all.withhold(withheld, severalMembers);
         long highest = all.highestRevision();
         bump = givenBump == null ? RevisionJump.from(highest) - revision : givenBump;
         if (bump > 0 && bump <= highest - revision) {

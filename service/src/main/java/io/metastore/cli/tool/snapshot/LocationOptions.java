@@ -11,6 +11,7 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.TenantCalls;
 import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.BucketShelf;
+import io.metastore.continuous.Catalog;
 import io.metastore.continuous.DirectoryShelf;
 import io.metastore.continuous.Location;
 import io.metastore.continuous.Shelf;
@@ -115,16 +116,18 @@ public final class LocationOptions {
 
     /** Opens the location of the tenant, if this one is that of its cluster. */
     public Location open(Shelf shelf, @Nullable BackupKey key) throws IOException {
-        Set<String> known =
-                tenant.isEmpty() || tenant.equals(TenantNames.DEFAULT)
-                        ? Set.of()
-                        : TenantLocations.in(shelf).keySet();
-        if (!known.isEmpty() && !known.contains(tenant) && !TenantLocations.has(shelf, tenant)) {
+        boolean other = !tenant.isEmpty() && !tenant.equals(TenantNames.DEFAULT);
+        if (other && TenantLocations.has(shelf, tenant)) {
+            return Location.ofTenant(shelf, key, tenant);
+        }
+        Location whole = Location.open(shelf, key);
+        Set<String> known = other ? TenantLocations.in(Catalog.read(whole)).keySet() : Set.of();
+        if (!known.isEmpty() && !known.contains(tenant)) {
             throw new ToolFailure(
                     "%s has no tenant %s, but default, %s"
                             .formatted(shelf.show(""), tenant, TenantNames.some(known)));
         }
-        return known.isEmpty() ? Location.open(shelf, key) : Location.ofTenant(shelf, key, tenant);
+        return known.isEmpty() ? whole : whole.ofTenant(tenant);
     }
 
     /** Says that a command without {@code --tenant} leaves the others out. */
@@ -142,6 +145,11 @@ public final class LocationOptions {
         return tenant.isEmpty()
                 ? use(location, (shelf, key) -> TenantLocations.in(shelf))
                 : new TreeMap<>();
+    }
+
+    /** The same, more slowly, for commands that must miss none. */
+    SortedMap<String, TenantLocations.State> otherTenants(Catalog catalog) throws IOException {
+        return tenant.isEmpty() ? TenantLocations.in(catalog) : new TreeMap<>();
     }
 
     /** The part of a snapshot that is wanted. It has been closed if this fails. */

@@ -97,6 +97,10 @@ From a continuous backup (see backup run), it restores any time or revision, wit
                         Flag.bool(
                                 "disable-auth",
                                 "Disable authentication, for example because nobody knows root's password. Anyone can then read and write. Users and roles are kept."),
+                        Flag.of(
+                                Flag.Kind.LIST,
+                                "without-data",
+                                "Tenants of a continuous backup that are to await their data. With several members, it must name all whose data is missing or damaged."),
                         Flag.choice(
                                 "storage",
                                 "memory",
@@ -137,6 +141,7 @@ From a continuous backup (see backup run), it restores any time or revision, wit
         try {
             restored =
                     point.areGiven()
+                                    || flags.isGiven("without-data")
                                     || (location.hasKey() && Files.isDirectory(Path.of(place)))
                                     || MistakenFile.isLocation(Path.of(place))
                             ? fromLocation(created, target)
@@ -183,12 +188,13 @@ From a continuous backup (see backup run), it restores any time or revision, wit
         var restore = new ContinuousRestore(context, point, bump, created.peerUrls().size() > 1);
         continuous = restore;
         var fresh = fresh(created, target);
+        boolean noAuth = flags.isOn("disable-auth");
+        List<String> withheld = flags.list("without-data", name -> name);
         try (var interrupted = new ExitHook(fresh::abandon)) {
             return location.use(
                     place,
                     (shelf, key) ->
-                            restore.run(
-                                    location.open(shelf, key), fresh, flags.isOn("disable-auth")));
+                            restore.run(location.open(shelf, key), fresh, noAuth, withheld));
         }
     }
 
