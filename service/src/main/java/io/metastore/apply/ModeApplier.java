@@ -70,6 +70,7 @@ final class ModeApplier {
                             "the cluster is the standby of " + state.getPrimary());
             case RESUME -> unless(state.getYielded(), "the cluster is not in a switch");
             case CANCEL -> unless(mode != Mode.PRIMARY, "the cluster is a primary");
+            case FORGET_MISSING -> unless(mode == Mode.PRIMARY, "the cluster is no primary");
             case SEAL, PROMOTE ->
                     mode != Mode.STANDBY || state.getYielded()
                             ? "the cluster is not a standby that follows"
@@ -116,6 +117,7 @@ final class ModeApplier {
             case SEAL -> state.toBuilder().setSealed(true);
             case CANCEL ->
                     state.toBuilder().clearSealed().setCancellations(state.getCancellations() + 1);
+            case FORGET_MISSING -> state.toBuilder().clearTenants();
             case RESUME -> resumed();
             case PROMOTE -> promoted(false);
             case FORCE_PROMOTE -> promoted(true);
@@ -148,6 +150,9 @@ final class ModeApplier {
         StandbyState.Builder next = resumed();
         if (forced) {
             jump(revision);
+            for (String name : state.getTenants().getMissingList()) {
+                next.getTenantsBuilder().addMissing(name);
+            }
         }
         return next.setPrimary(state.getPrimary())
                 .setPrimaryClusterId(state.getPrimaryClusterId())

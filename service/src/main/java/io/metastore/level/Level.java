@@ -138,6 +138,7 @@ public enum Level {
             "metastore.TenantRecord.by_host_only",
             "metastore.TenantChange.awaits_data",
             "metastore.TenantChange.copied",
+            "metastore.v1.ChangeModeRequest.Action.FORGET_MISSING",
             "metastore.v1.ImportRequest.tenants",
             "metastore.v1.FollowedTenants.idle_epochs",
             "metastore.v1.FollowedTenants.unix_millis",

@@ -42,6 +42,10 @@ import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
+import io.metastore.api.tenant.ListTenantsRequest;
+import io.metastore.api.tenant.ListTenantsResponse;
+import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantsGrpc;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,6 +62,7 @@ final class FakeMember implements AutoCloseable {
     final List<Object> asked = new CopyOnWriteArrayList<>();
     final List<String> tokens = new CopyOnWriteArrayList<>();
     final List<Member> members = new CopyOnWriteArrayList<>();
+    final List<TenantInfo> tenants = new CopyOnWriteArrayList<>();
     boolean learner;
     boolean servesClients;
     boolean alarm;
@@ -89,6 +94,7 @@ final class FakeMember implements AutoCloseable {
                             .addService(new Keys())
                             .addService(new Users())
                             .addService(new Admin())
+                            .addService(new Tenants())
                             .intercept(new Tokens())
                             .build()
                             .start();
@@ -113,6 +119,15 @@ final class FakeMember implements AutoCloseable {
                 observer.onNext(version);
                 observer.onCompleted();
             }
+        }
+    }
+
+    private final class Tenants extends TenantsGrpc.TenantsImplBase {
+        @Override
+        public void listTenants(
+                ListTenantsRequest request, StreamObserver<ListTenantsResponse> to) {
+            to.onNext(ListTenantsResponse.newBuilder().addAllTenants(tenants).build());
+            to.onCompleted();
         }
     }
 

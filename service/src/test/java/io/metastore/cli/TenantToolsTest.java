@@ -5,17 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.metastore.SavedAs;
+import io.metastore.api.admin.ChangeModeRequest;
+import io.metastore.api.admin.ChangeModeRequest.Action;
+import io.metastore.api.admin.ImportRequest;
+import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
+import io.metastore.api.tenant.AddTenantRequest;
+import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.command.ToolRunner;
 import io.metastore.cli.flags.Interaction;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.Console;
 import io.metastore.cli.tool.ToolContext;
 import io.metastore.grpc.SoloServer;
+import io.metastore.node.Node;
 import io.metastore.node.SoloMember;
 import io.metastore.node.Tenant;
 import io.metastore.node.VirtualMember;
+import io.metastore.node.access.Caller;
 import io.metastore.node.tenancy.TenantService;
 import io.metastore.node.tenancy.TenantTrust;
 import io.metastore.tls.Identity;
@@ -53,6 +62,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The commands for tenants, at a member that asks its clients for certificates. */
 @Tag("slow")
 class TenantToolsTest {
+    private static final Caller MEMBER = Caller.ofMember(Runnable::run);
+
     @TempDir static Path files;
     private static SoloMember member;
     private static Certificates certificates;
@@ -140,6 +151,88 @@ class TenantToolsTest {
                         "--watchers 10000\n");
         assertThat(run("list").out()).containsPattern("shop .* shop.example.com .* open to all");
         assertThat(run("list -w json").out()).contains("\"name\":\"shop\"");
+    }
+
+    @Test
+    void restore_adds_no_tenant_below_level_8_and_takes_one_whose_first_copy_was_cut_off() {
+        var tool = new ToolRun();
+        String[] restore = {
+            "restore",
+            "acme",
+            ToolRun.etcdSnapshot("3.7", files).toString(),
+            "--from-tenant=default"
+        };
+        try (var old = new FakeMember()) {
+            old.version = VersionResponse.newBuilder().setLevel(7).build();
+            assertThat(tool.ask(old, "tenant", restore)).isOne();
+            assertThat(tool.err()).contains("only from level 8 on");
+
+            old.tenants.add(TenantInfo.newBuilder().setName("acme").setMode("loading").build());
+            assertThat(tool.ask(old, "tenant", restore)).isOne();
+            assertThat(tool.err()).as("the next check").contains("the quota is");
+        }
+    }
+
+    @Test
+    void promote_fails_until_the_missing_tenants_are_restored_or_given_up() throws Exception {
+        var standby = new SoloMember();
+        Node node = standby.node();
+        var tenants =
+                new TenantService(
+                        node, new TenantTrust(node, Optional.empty(), Optional.empty(), List.of()));
+        var tool = new ToolRun();
+        try (var site = SoloServer.ofTenants(standby, tenants)) {
+            String promote =
+                    "standby promote --all-tenants --accept-data-loss --allow-two-primaries --endpoints="
+                            + site.endpoint();
+            change(node.tenant(), Action.YIELD);
+            var told =
+                    ImportRequest.newBuilder()
+                            .setEpoch(change(node.tenant(), Action.FOLLOW))
+                            .setSequence(1);
+            told.getTenantsBuilder().addMissing("acme").addMissing("gone");
+            node.tenant()
+                    .standby()
+                    .importChanges(told.build(), MEMBER)
+                    .toCompletableFuture()
+                    .join();
+            tenants.add(AddTenantRequest.newBuilder().setName("acme").build(), MEMBER)
+                    .toCompletableFuture()
+                    .join();
+
+            for (int i = 0; i < 2; i++) {
+                assertThat(tool.run(promote.split(" "))).isOne();
+                assertThat(tool.err()).contains("--forget-missing: acme, gone");
+            }
+
+            Tenant acme = node.tenants().present().named("acme");
+            change(acme, Action.YIELD);
+            change(acme, Action.FORCE_PROMOTE);
+            assertThat(tool.run(promote.split(" "))).isOne();
+            assertThat(tool.err()).contains("--forget-missing: gone");
+
+            assertThat(tool.run((promote + " --forget-missing").split(" ")))
+                    .as(tool.err())
+                    .isZero();
+            assertThat(tool.run(promote.split(" "))).as(tool.err()).isZero();
+        }
+    }
+
+    /** Returns the new epoch. */
+    @CanIgnoreReturnValue
+    private static long change(Tenant tenant, Action action) {
+        var request =
+                ChangeModeRequest.newBuilder()
+                        .setAction(action)
+                        .setPrimary("old:1")
+                        .setPrimaryClusterId(8)
+                        .setExpectedEpoch(tenant.standby().status().now().getState().getEpoch());
+        return tenant.standby()
+                .changeMode(request.build(), MEMBER)
+                .toCompletableFuture()
+                .join()
+                .getState()
+                .getEpoch();
     }
 
     @Test

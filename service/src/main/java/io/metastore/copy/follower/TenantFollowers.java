@@ -96,7 +96,7 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
             }
         }
         return summary.addAllIdleEpochs(epochs)
-                .setMissing(TenantNames.some(wanted.stream().filter(this::isMissing).toList()))
+                .addAllMissing(wanted.stream().filter(this::isMissing).toList())
                 .build();
     }
 

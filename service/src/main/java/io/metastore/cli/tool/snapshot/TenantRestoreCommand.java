@@ -2,8 +2,9 @@ package io.metastore.cli.tool.snapshot;
 
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
-import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantNames;
+import io.metastore.api.admin.AdminGrpc;
+import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.tenant.AddTenantRequest;
 import io.metastore.api.tenant.BeginTenantRestoreRequest;
@@ -39,6 +40,7 @@ import io.metastore.copy.follower.FirstCopy;
 import io.metastore.copy.follower.Patience;
 import io.metastore.feed.RevisionJump;
 import io.metastore.feed.TenantRoll;
+import io.metastore.level.Level;
 import io.metastore.s3.ObjectLocation;
 import io.metastore.text.ByteSize;
 import io.metastore.text.ExplainedFailure;
@@ -114,20 +116,14 @@ public final class TenantRestoreCommand {
     }
 
     private int run() {
+        var brief = ListTenantsRequest.newBuilder().setBrief(true).build();
+        var listing = TenantCommands.send(call, tenants -> tenants.listTenants(brief));
         existing =
-                TenantCommands.send(
-                                call,
-                                tenants ->
-                                        tenants.listTenants(
-                                                ListTenantsRequest.newBuilder()
-                                                        .setBrief(true)
-                                                        .build()))
-                        .getTenantsList()
-                        .stream()
+                listing.getTenantsList().stream()
                         .filter(tenant -> tenant.getName().equals(name))
                         .findFirst()
                         .orElse(null);
-        if (existing != null && !TenantFacts.isPrimary(existing) && !existing.getAwaitsData()) {
+        if (existing != null && existing.getMode().equals("standby")) {
             throw new ToolFailure("%s is a standby; promote it first".formatted(name));
         }
         try (WorkDirectory work = WorkOption.open(flags);
@@ -170,6 +166,15 @@ public final class TenantRestoreCommand {
 
     /** Under another name, it stands beside the original, and must not take its clients. */
     private TenantInfo create() {
+        // An older member would ignore the request to wait, and serve an empty tenant.
+        try (Site cluster = Members.site(TenantCommands.options(call))) {
+            var version =
+                    cluster.call(AdminGrpc.getVersionMethod(), VersionRequest.newBuilder().build());
+            if (version.getLevel() < Level.LEDGER.number()) {
+                throw new ToolFailure(
+                        "the tenant is missing, and can wait for its data only from level 8 on; run metastore upgrade finish, or add it first and keep its clients away");
+            }
+        }
         TenantSettings.Builder given =
                 sourceTenant.equals(name)
                         ? settings.toBuilder()

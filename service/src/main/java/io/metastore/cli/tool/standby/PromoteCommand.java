@@ -19,6 +19,7 @@ import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.copy.Site;
 import io.metastore.text.ExplainedFailure;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -57,6 +58,7 @@ final class PromoteCommand {
                         Flag.bool(
                                 "accept-data-loss",
                                 "Required: the last changes of the primary may be lost."),
+                        Flag.bool("forget-missing", "Give up the tenants that the standby lacked."),
                         Flag.bool(
                                 "allow-two-primaries",
                                 "Promote although the primary still responds, as in a drill."),
@@ -80,24 +82,20 @@ final class PromoteCommand {
                 AllTenants.noteLeftOut(
                         shared, cluster, console, tenant -> !TenantFacts.isPrimary(tenant));
             }
-            String missing = site.status().getState().getTenants().getMissing();
             // First, so that nothing is promoted while the primary responds.
             int exitCode = promote(site, cluster, console);
-            if (!missing.isEmpty()) {
-                console.error(
-                        "warning: these tenants of the old primary have no standby here; see metastore tenant restore: "
-                                + missing);
-            }
+            List<String> missing = settleMissing(site);
+            AllTenants.warn(
+                    console,
+                    "these tenants of the old primary have no data here. Use metastore tenant restore and repeat this command, or give them up with --forget-missing",
+                    missing);
             if (!all) {
                 return exitCode;
             }
             List<String> names = AllTenants.of(shared, console);
-            exitCode =
-                    AllTenants.run(
-                            names,
-                            console,
-                            (name, own) ->
-                                    promote(shared.inTenant(name), cluster.inTenant(name), own));
+            AllTenants.Step step =
+                    (name, own) -> promote(shared.inTenant(name), cluster.inTenant(name), own);
+            exitCode = AllTenants.run(names, console, step);
             if (exitCode == ExitCode.OK) {
                 console.print(
                         "All %d tenants besides default are primaries too. For them, add --all-tenants to standby lost.\n"
@@ -105,6 +103,23 @@ final class PromoteCommand {
             }
             return missing.isEmpty() ? exitCode : ExitCode.FAILURE;
         }
+    }
+
+    /** The tenants of the old primary that are still to be restored. If none is, the list ends. */
+    private List<String> settleMissing(Site site) {
+        StandbyStatusResponse status = site.status();
+        List<String> missing = new ArrayList<>(status.getState().getTenants().getMissingList());
+        if (!missing.isEmpty()) {
+            // A tenant that was only added has no epoch.
+            site.tenants().stream()
+                    .filter(tenant -> tenant.getEpoch() != 0)
+                    .forEach(tenant -> missing.remove(tenant.getName()));
+            if (missing.isEmpty() || flags.isOn("forget-missing")) {
+                var unused = site.changeMode(Site.change(Action.FORGET_MISSING, status));
+                missing.clear();
+            }
+        }
+        return missing;
     }
 
     private int promote(Site site, ConnectionOptions cluster, Console console)
@@ -116,7 +131,9 @@ final class PromoteCommand {
         }
         if (before.getState().getMode() == Mode.LOADING) {
             throw new ToolFailure(
-                    "the cluster has not finished its first copy; restore a backup instead, or empty it with metastore standby cancel");
+                    cluster.tenant().isEmpty()
+                            ? "the cluster has not finished its first copy; restore a backup instead, or empty it with metastore standby cancel"
+                            : "the tenant has not finished its first copy; fill it from a backup with metastore tenant restore");
         }
         if (!before.getState().getObstacle().isEmpty()) {
             console.error(

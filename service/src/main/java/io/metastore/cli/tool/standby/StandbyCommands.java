@@ -93,7 +93,7 @@ public final class StandbyCommands {
             boolean keepsUp =
                     StandbyText.keepsUp(status)
                             && tenants.values().stream().allMatch(StandbyText::keepsUp)
-                            && (!all || status.getState().getTenants().getMissing().isEmpty());
+                            && (!all || status.getState().getTenants().getMissingCount() == 0);
             return keepsUp ? exitCode : FollowCommand.BROKEN;
         }
     }

@@ -1,6 +1,7 @@
 package io.metastore.cli.tool.standby;
 
 import com.google.common.collect.Maps;
+import io.metastore.api.TenantNames;
 import io.metastore.api.admin.Promotion;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
@@ -52,11 +53,12 @@ final class StandbyText {
                     state.getMode() == Mode.LOADING ? FollowerStatus.loaded(state) : lag(status));
             facts.put("follower", status.getFollowing() ? "imports" : "nothing arrives");
         }
-        if (!state.getTenants().getMissing().isEmpty()) {
+        String missing = TenantNames.some(state.getTenants().getMissingList());
+        if (!missing.isEmpty()) {
+            String remedy = state.getMode() == Mode.PRIMARY ? "promote" : "follow";
             facts.put(
                     "lacks",
-                    "these tenants of the primary (see standby follow --all-tenants): "
-                            + state.getTenants().getMissing());
+                    "these tenants (see standby %s --all-tenants): %s".formatted(remedy, missing));
         }
         if (state.getYielded()) {
             facts.put(
@@ -105,8 +107,8 @@ final class StandbyText {
         if (!tenants.isEmpty()) {
             json.put("tenants", Maps.transformValues(tenants, StandbyText::fields));
         }
-        if (!status.getState().getTenants().getMissing().isEmpty()) {
-            json.put("missingTenants", status.getState().getTenants().getMissing());
+        if (status.getState().getTenants().getMissingCount() > 0) {
+            json.put("missingTenants", status.getState().getTenants().getMissingList());
         }
         return JsonText.line(json);
     }
