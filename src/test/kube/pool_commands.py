@@ -33,12 +33,14 @@ def mistakes(pool: Pool) -> None:
     with Step("a move with too little disk or quota, or with an address command that hangs, leaves the tenant where it is"):
         small, plain = pool.directory / "small", pool.directory / "plain.yaml"
         small.mkdir()
-        output(["mount", "-t", "tmpfs", "-o", "size=4k", "tmpfs", small])
+        output(["mount", "-t", "tmpfs", "-o", "size=32k", "tmpfs", small])
         try:
-            said = pool.run("tenant", "move", "acme", "--to", "b", "--work-dir", small, "--timeout", "2s", code=1)
+            cramped = ["tenant", "move", "acme", "--to", "b", "--work-dir", small, "--timeout", "2s"]
+            says("the failure", pool.run(*cramped, code=1), "has kept failing")
+            output([*pool.etcdctl("acme"), "put", "large", "x" * 50_000])
+            says("the refusal", pool.run(*cramped, code=1), "--work-dir has room for")
         finally:
             output(["umount", small])
-        says("the failure", said, "has kept failing")
         pool.add("filler", "--cluster", "b", "--quota", "2GiB", "--overcommit")
         says("the refusal", pool.run(*pool.moving("acme", "--to", "b"), code=1), "--overcommit")
         pool.run("tenant", "remove", "filler", "--yes")
@@ -86,7 +88,7 @@ def late_address(pool: Pool) -> None:
             haproxy.recv(100)
         with pool.beside("late", *pool.etcdctl("acme"), "put", "late", "1") as put:
             time.sleep(2)
-            expect("the client waits", put.running(), True)
+            expect("the client waits", bool(put.running()), True)
             pool.run("pool", "sync", pool.file)
             until("its write is served", lambda: "OK" in put.log.read_text())
         members = json.loads(output([*pool.etcdctl("acme"), "member", "list", "-w", "json"]))["members"]
