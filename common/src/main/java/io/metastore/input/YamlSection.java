@@ -28,10 +28,8 @@ public record YamlSection(Scalar name, Map<?, ?> values) {
     public void allow(String... known) throws IOException {
         for (Scalar key : keys()) {
             if (!List.of(known).contains(key.text())) {
-                throw wrong(
-                        key,
-                        "%s has no key \"%s\", only %s"
-                                .formatted(name, key, String.join(", ", known)));
+                String keys = String.join(", ", known);
+                throw wrong(key, "%s has no key \"%s\", only %s".formatted(name, key, keys));
             }
         }
     }
@@ -72,9 +70,7 @@ public record YamlSection(Scalar name, Map<?, ?> values) {
                 && list.stream().allMatch(type::isInstance)) {
             return list.stream().map(type::cast).toList();
         }
-        throw wrong(
-                key(key),
-                "%s must be a list of %s, or []"
-                        .formatted(key, type == Scalar.class ? "texts" : "objects"));
+        String items = type == Scalar.class ? "texts" : "objects";
+        throw wrong(key(key), "%s must be a list of %s, or []".formatted(key, items));
     }
 }

@@ -87,11 +87,8 @@ public final class KubernetesValues {
             ByteString[] parts = MessagePart.firstTwoFields(stored);
             String apiVersion = parts[0].toStringUtf8();
             String name = parts[1].toStringUtf8();
-            return new Kind(
-                    ByteString.copyFrom(stored.toByteArray()),
-                    apiVersion,
-                    name,
-                    Schema.find(apiVersion, name));
+            ByteString object = ByteString.copyFrom(stored.toByteArray());
+            return new Kind(object, apiVersion, name, Schema.find(apiVersion, name));
         }
     }
 

@@ -46,10 +46,8 @@ public final class IndexedField {
     public long[] termsOf(ByteString value, long modRevision) {
         DecodedObject object;
         try {
-            object =
-                    KubernetesValues.isEncrypted(value)
-                            ? null
-                            : Query.read(value, modRevision, needed);
+            boolean encrypted = KubernetesValues.isEncrypted(value);
+            object = encrypted ? null : Query.read(value, modRevision, needed);
         } catch (StreamConstraintsException tooLarge) {
             object = null;
         }

@@ -81,10 +81,9 @@ public final class Query {
      * @throws QueryException if a part is wrong
      */
     public static Query parse(String selector, String where, String select) {
+        Stream<Condition> labels = new SelectorParser(selector).conditions().stream();
         return new Query(
-                Stream.concat(
-                                new SelectorParser(selector).conditions().stream(),
-                                new QueryParser("where", where).conditions().stream())
+                Stream.concat(labels, new QueryParser("where", where).conditions().stream())
                         .toList(),
                 List.copyOf(new QueryParser("select", select).paths()));
     }

@@ -1,5 +1,6 @@
 package io.metastore.query;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -106,14 +107,12 @@ final class SelectorParser {
         if (bound == null) {
             throw text.expected("a whole number without a sign", start);
         }
-        return new Condition(
-                label,
-                false,
-                field -> {
-                    Long number = integer(field.asText());
-                    return number != null && Integer.signum(number.compareTo(bound)) == order;
-                },
-                false);
+        return new Condition(label, false, field -> compares(field, bound, order), false);
+    }
+
+    private static boolean compares(JsonNode field, Long bound, int order) {
+        Long number = integer(field.asText());
+        return number != null && Integer.signum(number.compareTo(bound)) == order;
     }
 
     /** Any other backslash stays, and makes the word invalid. */

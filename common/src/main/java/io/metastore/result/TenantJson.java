@@ -138,10 +138,9 @@ public record TenantJson(
      */
     public record TenantList(List<TenantJson> items, List<String> missing, List<String> warnings) {
         public static TenantList of(ListTenantsResponse response) {
-            return new TenantList(
-                    response.getTenantsList().stream().map(TenantJson::of).toList(),
-                    response.getMissingList(),
-                    response.getWarningsList());
+            List<TenantJson> tenants =
+                    response.getTenantsList().stream().map(TenantJson::of).toList();
+            return new TenantList(tenants, response.getMissingList(), response.getWarningsList());
         }
     }
 

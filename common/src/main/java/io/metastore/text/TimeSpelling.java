@@ -55,12 +55,8 @@ final class TimeSpelling {
     }
 
     private static String date(String year, String month, String day) {
-        return String.format(
-                Locale.ROOT,
-                "%s-%02d-%02d",
-                year,
-                MONTHS.indexOf(month) / 3 + 1,
-                Integer.parseInt(day));
+        int number = MONTHS.indexOf(month) / 3 + 1;
+        return String.format(Locale.ROOT, "%s-%02d-%02d", year, number, Integer.parseInt(day));
     }
 
     private static String fullDay(MatchResult time) {

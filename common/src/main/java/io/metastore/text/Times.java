@@ -68,10 +68,8 @@ public final class Times {
         Instant time = local.toInstant(onlyOffset(text, local, zone));
         if (time.isAfter(now.plus(SKEW))) {
             String yesterday = ". For yesterday, write '" + SHOWN.format(local.minusDays(1));
-            String hint =
-                    parts.group("date") == null && parts.group("zone") == null
-                            ? yesterday + "'"
-                            : "";
+            boolean vague = parts.group("date") == null && parts.group("zone") == null;
+            String hint = vague ? yesterday + "'" : "";
             throw new IllegalArgumentException(
                     "\"%s\" is in the future: it is %s%s"
                             .formatted(text, withZone(now, zone), hint));
@@ -137,13 +135,11 @@ public final class Times {
                             .formatted(text, zone));
         }
         if (offsets.size() > 1) {
+            String first = show(local.toInstant(offsets.get(0)), zone);
+            String second = show(local.toInstant(offsets.get(1)), zone);
             throw new IllegalArgumentException(
                     "\"%s\" happens twice in %s: write '%s' for the first time or '%s' for the second"
-                            .formatted(
-                                    text,
-                                    zone,
-                                    show(local.toInstant(offsets.get(0)), zone),
-                                    show(local.toInstant(offsets.get(1)), zone)));
+                            .formatted(text, zone, first, second));
         }
         return offsets.get(0);
     }

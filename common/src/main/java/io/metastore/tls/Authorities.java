@@ -14,6 +14,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
@@ -36,11 +37,8 @@ final class Authorities {
 
     Authorities(List<X509Certificate> trusted) {
         this.trusted = List.copyOf(trusted);
-        this.issuers =
-                trusted.stream()
-                        .filter(Authorities::mayIssue)
-                        .map(Authorities::anchor)
-                        .collect(Collectors.toUnmodifiableSet());
+        Stream<X509Certificate> issuing = trusted.stream().filter(Authorities::mayIssue);
+        this.issuers = issuing.map(Authorities::anchor).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Those that Java trusts by default. */

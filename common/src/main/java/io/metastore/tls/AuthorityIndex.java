@@ -24,10 +24,8 @@ public final class AuthorityIndex {
 
     public AuthorityIndex(Collection<X509Certificate> authorities) {
         for (X509Certificate authority : authorities) {
-            bySubject
-                    .computeIfAbsent(
-                            authority.getSubjectX500Principal(), first -> new ArrayList<>())
-                    .add(authority);
+            X500Principal subject = authority.getSubjectX500Principal();
+            bySubject.computeIfAbsent(subject, first -> new ArrayList<>()).add(authority);
         }
     }
 

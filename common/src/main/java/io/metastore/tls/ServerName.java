@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Verifies that a certificate is for the host that a client has connected to. The rules are Java's,
@@ -48,10 +49,8 @@ final class ServerName {
         if (name.isEmpty() || name.lastIndexOf('*') > name.lastIndexOf('.')) {
             return false;
         }
-        String pattern =
-                Arrays.stream(name.split("\\*", -1))
-                        .map(Pattern::quote)
-                        .collect(Collectors.joining("[^.]*"));
+        Stream<String> literals = Arrays.stream(name.split("\\*", -1));
+        String pattern = literals.map(Pattern::quote).collect(Collectors.joining("[^.]*"));
         return Pattern.compile(pattern, Pattern.CASE_INSENSITIVE).matcher(host).matches();
     }
 }

@@ -43,15 +43,13 @@ final class DiscoveredMembers {
         all.forEach(address -> requireTrust(address, srv, config.security().peers().trust()));
         PeerAddress own = own(all, config);
         LogLine.info("found the members in DNS").detail("urls", all).to(LOG);
-        return all.stream()
-                .map(
-                        address ->
-                                new InitialMember(
-                                        address.equals(own)
-                                                ? config.member().name()
-                                                : address.toString(),
-                                        List.of(URI.create(address.toString()))))
-                .toList();
+        return all.stream().map(address -> member(address, own, config)).toList();
+    }
+
+    private static InitialMember member(PeerAddress address, PeerAddress own, NodeConfig config) {
+        return new InitialMember(
+                address.equals(own) ? config.member().name() : address.toString(),
+                List.of(URI.create(address.toString())));
     }
 
     /** Whoever forges a record could get a public certificate for a host of their own. */

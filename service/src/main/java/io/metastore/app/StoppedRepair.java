@@ -95,14 +95,13 @@ public final class StoppedRepair {
         if (causes.stream().anyMatch(CorruptSnapshotException.class::isInstance)) {
             return atStart;
         }
-        return causes.stream()
-                .anyMatch(
-                        cause ->
-                                cause instanceof CorruptLogException
-                                        || (cause instanceof EngineException engine
-                                                && engine.isDamage())
-                                        || (cause instanceof InconsistentDataException wrong
-                                                && wrong.isOutvoted()));
+        return causes.stream().anyMatch(StoppedRepair::isOfData);
+    }
+
+    private static boolean isOfData(Throwable cause) {
+        return cause instanceof CorruptLogException
+                || (cause instanceof EngineException engine && engine.isDamage())
+                || (cause instanceof InconsistentDataException wrong && wrong.isOutvoted());
     }
 
     private void repair() {

@@ -15,6 +15,7 @@ import io.metastore.node.tenancy.TenantTrust;
 import io.metastore.rest.RestRoutes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import java.util.List;
 
 /** Makes what serves the tenants besides "default". */
 @Singleton
@@ -22,25 +23,18 @@ final class TenantProducer {
     @Produces
     @Singleton
     TenantTrust trust(Node node, NodeConfig config, MemberCertificates certificates) {
-        var trust =
-                new TenantTrust(
-                        node,
-                        certificates.clients(),
-                        certificates.peers(),
-                        config.values().list("host-whitelist"));
+        List<String> allowed = config.values().list("host-whitelist");
+        var trust = new TenantTrust(node, certificates.clients(), certificates.peers(), allowed);
         certificates.clients().ifPresent(own -> own.admit(trust::clients));
         node.ready()
                 .thenRunAsync(
-                        () ->
-                                trust.chains()
-                                        .forEach(
-                                                warning ->
-                                                        node.parts()
-                                                                .environment()
-                                                                .events()
-                                                                .happened(LogLine.warn(warning))),
+                        () -> trust.chains().forEach(warning -> warn(node, warning)),
                         node.parts().environment().executors().workers());
         return trust;
+    }
+
+    private static void warn(Node node, String warning) {
+        node.parts().environment().events().happened(LogLine.warn(warning));
     }
 
     @Produces

@@ -118,10 +118,8 @@ public final class BaseSteps implements AutoCloseable {
     private static GrantedLease lease(byte[] row) {
         try {
             StoredLease lease = StoredLease.parseFrom(row);
-            return GrantedLease.newBuilder()
-                    .setId(lease.getId())
-                    .setTtlSeconds(lease.getTtlSeconds())
-                    .build();
+            long ttlSeconds = lease.getTtlSeconds();
+            return GrantedLease.newBuilder().setId(lease.getId()).setTtlSeconds(ttlSeconds).build();
         } catch (InvalidProtocolBufferException e) {
             throw new CorruptBackupException("lease of " + row.length + " bytes is damaged", e);
         }

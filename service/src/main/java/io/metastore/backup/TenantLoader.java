@@ -41,10 +41,8 @@ public final class TenantLoader {
      */
     public void add(TenantRecord given, @Nullable Consumer<Engine> data) {
         TenantRecord failed = store.register().named(given.getName());
-        int number =
-                given.getNumber() > 0
-                        ? given.getNumber()
-                        : store.register().history().getLastNumber() + 1;
+        boolean numbered = given.getNumber() > 0;
+        int number = numbered ? given.getNumber() : store.register().history().getLastNumber() + 1;
         var tenant = given.toBuilder().setNumber(number);
         if (given.getPlace() != TenantPlace.GONE && given.getPlace() != TenantPlace.LEAVING) {
             tenant.clearPlace().clearOtherCluster();
@@ -83,12 +81,8 @@ public final class TenantLoader {
         int used = Math.max(lastNumber, register.history().getLastNumber());
         if (used > 0 || !formerHosts.isEmpty()) {
             try (WriteBatch batch = engine.begin()) {
-                TenantStore.restore(
-                        batch,
-                        TenantHistory.newBuilder()
-                                .setLastNumber(Math.max(1, used))
-                                .addAllFormerHosts(formerHosts)
-                                .build());
+                var history = TenantHistory.newBuilder().setLastNumber(Math.max(1, used));
+                TenantStore.restore(batch, history.addAllFormerHosts(formerHosts).build());
                 batch.commit();
             }
         }
@@ -127,13 +121,9 @@ public final class TenantLoader {
             record.setByHostOnly(true);
         }
         for (String pem : settings.getAuthorities().getValuesList()) {
-            record.addAuthorities(
-                    TenantAuthorities.of(
-                            PemFile.parse(
-                                            Path.of(tenant.getName()),
-                                            pem.getBytes(StandardCharsets.UTF_8))
-                                    .certificates()
-                                    .get(0)));
+            PemFile file =
+                    PemFile.parse(Path.of(tenant.getName()), pem.getBytes(StandardCharsets.UTF_8));
+            record.addAuthorities(TenantAuthorities.of(file.certificates().get(0)));
         }
         return record.build();
     }

@@ -81,11 +81,9 @@ public final class Audit {
         long first = base.getFirstSegment();
         Map<String, String> listed = new HashMap<>();
         for (String folder : List.of(Location.BASES, Location.SEGMENTS)) {
+            String after = Location.digits(first - 1);
             location.shelf()
-                    .stamps(
-                            folder,
-                            Location.digits(first - 1),
-                            (name, stamp) -> listed.put(folder + "/" + name, stamp));
+                    .stamps(folder, after, (name, stamp) -> listed.put(folder + "/" + name, stamp));
         }
         // Rules that archive or delete find the oldest files first.
         for (String name : List.of(base.getName(), Location.segmentName(first))) {

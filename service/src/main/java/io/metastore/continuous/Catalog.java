@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -100,10 +101,8 @@ public final class Catalog {
         for (long number : numbers) {
             // The list of a directory may lack a file that was created while it was read.
             if (number > expected && (number > expected + 1 || isMissing(expected))) {
-                String more =
-                        number == expected + 1
-                                ? ""
-                                : ", and so are the next " + (number - expected - 1);
+                boolean single = number == expected + 1;
+                String more = single ? "" : ", and so are the next " + (number - expected - 1);
                 damage.put(expected, shown(Location.segmentName(expected)) + " is missing" + more);
             }
             expected = Math.max(expected, number + 1);
@@ -168,10 +167,8 @@ public final class Catalog {
     }
 
     private @Nullable SegmentHeader lastBefore(long number) {
-        return chapters.stream()
-                .filter(last -> last.getNumber() < number)
-                .reduce((a, b) -> b)
-                .orElse(null);
+        Predicate<SegmentHeader> earlier = last -> last.getNumber() < number;
+        return chapters.stream().filter(earlier).reduce((a, b) -> b).orElse(null);
     }
 
     /** The newest readable segment; one with the number 0 if there is none. */

@@ -53,10 +53,8 @@ public record DirectoryShelf(Path directory) implements Shelf {
         for (String name : names) {
             try {
                 if (name.compareTo(after) > 0) {
-                    files.accept(
-                            name,
-                            Files.readAttributes(directory.resolve(folder).resolve(name), changed)
-                                    .toString());
+                    Path file = directory.resolve(folder).resolve(name);
+                    files.accept(name, Files.readAttributes(file, changed).toString());
                 }
             } catch (NoSuchFileException deleted) {
                 // Then it is not listed.

@@ -109,12 +109,8 @@ public final class EncryptedSnapshot {
             throw damage(file);
         }
         try {
-            var unused =
-                    key.decrypting(
-                                    new ByteArrayInputStream(
-                                            HexFormat.of().parseHex(header.group(2))),
-                                    CHECK)
-                            .read();
+            byte[] check = HexFormat.of().parseHex(header.group(2));
+            var unused = key.decrypting(new ByteArrayInputStream(check), CHECK).read();
         } catch (IOException e) {
             throw new LocationException(
                     "wrong key: %s was encrypted with another one".formatted(file));

@@ -185,14 +185,10 @@ public final class Location {
         String id = UUID.randomUUID().toString();
         var check = new ByteArrayOutputStream();
         new Location(shelf, key, id, new byte[0]).seal(FORMAT, check, out -> {});
+        String proof = key == null ? "none" : HexFormat.of().formatHex(check.toByteArray());
         String text =
                 "MetaStore continuous backup\nversion: %s\nid: %s\nkey-check: %s\n"
-                        .formatted(
-                                VERSION,
-                                id,
-                                key == null
-                                        ? "none"
-                                        : HexFormat.of().formatHex(check.toByteArray()));
+                        .formatted(VERSION, id, proof);
         return new Location(shelf, key, id, text.getBytes(StandardCharsets.UTF_8));
     }
 

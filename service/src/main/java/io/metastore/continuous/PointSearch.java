@@ -101,11 +101,9 @@ public final class PointSearch {
     /** Users are known only at marks, so the one before a revision and the one after it count. */
     private long usersUntil(SegmentHeader chapter, long revision) throws IOException {
         long first = chapter.getBase().getFirstSegment();
-        long events =
-                firstWhere(
-                        first,
-                        chapter.getNumber(),
-                        header -> header.getPosition().getRevision() >= revision);
+        Predicate<SegmentHeader> holdsEvents =
+                header -> header.getPosition().getRevision() >= revision;
+        long events = firstWhere(first, chapter.getNumber(), holdsEvents);
         long mark =
                 firstWhere(
                         events,
@@ -182,11 +180,8 @@ public final class PointSearch {
         if (chapter.getLastMark().getTimeMillis() <= millis) {
             return point(chapter, chapter.getLastMark(), markAfter(index), chapter);
         }
-        long late =
-                firstWhere(
-                        chapter.getChapter(),
-                        chapter.getNumber(),
-                        header -> header.getLastMark().getTimeMillis() > millis);
+        Predicate<SegmentHeader> isLater = header -> header.getLastMark().getTimeMillis() > millis;
+        long late = firstWhere(chapter.getChapter(), chapter.getNumber(), isLater);
         SegmentHeader before = late == chapter.getChapter() ? null : readable(late - 1);
         if (before != null && before.getLastMark().getTimeMillis() == millis) {
             return point(chapter, before.getLastMark(), null, before);
@@ -198,11 +193,8 @@ public final class PointSearch {
             Mark next = null;
             for (Changes step : segment.changes()) {
                 if (step.getTimeMillis() > 0 && next == null) {
-                    Mark seen =
-                            Mark.newBuilder()
-                                    .setRevision(step.getRevision())
-                                    .setTimeMillis(step.getTimeMillis())
-                                    .build();
+                    var ofStep = Mark.newBuilder().setRevision(step.getRevision());
+                    Mark seen = ofStep.setTimeMillis(step.getTimeMillis()).build();
                     if (seen.getTimeMillis() > millis) {
                         next = seen;
                     } else {

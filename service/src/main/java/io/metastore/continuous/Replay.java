@@ -249,11 +249,8 @@ public final class Replay implements StateSource {
                 && pauses.contains(revision)) {
             batches.commit(true);
         }
-        progress.revisions()
-                .at(
-                        "replaying:",
-                        Math.max(0, revision - base.getRevision()),
-                        point.revision() - base.getRevision());
+        long total = point.revision() - base.getRevision();
+        progress.revisions().at("replaying:", Math.max(0, revision - base.getRevision()), total);
         return step.getTimeMillis() == 0
                 || revision < point.revision()
                 || step.getTimeMillis() < endMillis;

@@ -31,12 +31,8 @@ public record RestorePoint(
     static RestorePoint endOf(SegmentHeader chapter) {
         long revision = chapter.getPosition().getRevision();
         Mark mark = chapter.getLastMark();
-        return new RestorePoint(
-                chapter,
-                revision,
-                mark.getRevision() == revision ? mark.getTimeMillis() : 0,
-                null,
-                chapter.getUsersUntilMillis());
+        long timeMillis = mark.getRevision() == revision ? mark.getTimeMillis() : 0;
+        return new RestorePoint(chapter, revision, timeMillis, null, chapter.getUsersUntilMillis());
     }
 
     /** Says so if it may lack more than the last second before the time that it stands for. */
@@ -45,12 +41,10 @@ public record RestorePoint(
         if (next == null || next.getRevision() == revision || early <= LATE_MILLIS) {
             return Optional.empty();
         }
+        String time = show(secondOf(next.getTimeMillis()));
         return Optional.of(
                 "the agent did not see the cluster for %d s before that time, so changes of these seconds are missing. Revision %d, seen at %s, has them all, and perhaps later ones"
-                        .formatted(
-                                early / 1000,
-                                next.getRevision(),
-                                show(secondOf(next.getTimeMillis()))));
+                        .formatted(early / 1000, next.getRevision(), time));
     }
 
     /** Says so if its users may be outdated. */

@@ -106,18 +106,16 @@ public final class Rolls {
         }
         changes.getRemovedList().forEach(tenants::remove);
         for (TenantInfo tenant : changes.getTenantsList()) {
-            tenants.merge(
-                    tenant.getName(),
-                    tenant,
-                    (was, now) ->
-                            now.hasSettings()
-                                    ? now
-                                    : now.toBuilder().setSettings(was.getSettings()).build());
+            tenants.merge(tenant.getName(), tenant, (was, now) -> keepingSettings(now, was));
         }
         sum.setListedMillis(changes.getListedMillis());
         if (changes.hasFormerHosts()) {
             sum.setFormerHosts(changes.getFormerHosts());
         }
+    }
+
+    private static TenantInfo keepingSettings(TenantInfo now, TenantInfo was) {
+        return now.hasSettings() ? now : now.toBuilder().setSettings(was.getSettings()).build();
     }
 
     /** The tenants of a cluster at a time, or at its newest point; null if they are unknown. */

@@ -74,10 +74,8 @@ public final class TenantLocations {
                         lastSegment > 0
                                 ? lastSegment
                                 : Arrays.stream(location.segmentNumbers()).max().orElse(0) + 1;
-                var unused =
-                        cluster.create(
-                                NAMES + "/" + name + UNTIL + Location.digits(lastSegment),
-                                new byte[0]);
+                String file = NAMES + "/" + name + UNTIL + Location.digits(lastSegment);
+                var unused = cluster.create(file, new byte[0]);
             }
             if (!files.contains(name + now.suffix)) {
                 var unused = cluster.create(NAMES + "/" + name + now.suffix, new byte[0]);

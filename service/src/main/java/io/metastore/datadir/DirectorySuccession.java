@@ -99,14 +99,11 @@ public final class DirectorySuccession {
         moveAside(member, "state", name);
         file.write(succession.getOwner());
         stepDone.run();
-        return LogLine.warn(
-                        ("starting as the new member %x; the files of the damaged member %x are in"
-                                        + " %s. Delete them when you know the cause")
-                                .formatted(
-                                        succession.getOwner().getMemberId(),
-                                        old.getMemberId(),
-                                        kept))
-                .fact("directory", kept.toString());
+        String text =
+                ("starting as the new member %x; the files of the damaged member %x are in"
+                                + " %s. Delete them when you know the cause")
+                        .formatted(succession.getOwner().getMemberId(), old.getMemberId(), kept);
+        return LogLine.warn(text).fact("directory", kept.toString());
     }
 
     /** The name of the directory that the files of the old member are moved to. */

@@ -96,10 +96,8 @@ public final class GrpcMethods {
                 if (type.isOfTenant(entered)) {
                     chosen.addMethod(Objects.requireNonNull(own.get(name), name));
                 } else {
-                    ServerMethodDefinition<?, ?> other =
-                            entered || type.audience() == RequestRow.Audience.ANYBODY
-                                    ? method
-                                    : refused(method);
+                    boolean allowed = entered || type.audience() == RequestRow.Audience.ANYBODY;
+                    ServerMethodDefinition<?, ?> other = allowed ? method : refused(method);
                     chosen.addMethod(other);
                 }
             }
@@ -147,11 +145,9 @@ public final class GrpcMethods {
     public GrpcRoute route(List<ServerServiceDefinition> methods) {
         List<BindableService> services =
                 methods.stream().<BindableService>map(service -> () -> service).toList();
-        return new GrpcRoute(
-                services,
-                List.of(),
-                node.parts().settings().proposals().requestBytesMax() + MESSAGE_OVERHEAD_BYTES,
-                work);
+        int bytesMax =
+                node.parts().settings().proposals().requestBytesMax() + MESSAGE_OVERHEAD_BYTES;
+        return new GrpcRoute(services, List.of(), bytesMax, work);
     }
 
     /** Ends a call that no service has seen. */

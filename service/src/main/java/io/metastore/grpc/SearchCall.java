@@ -65,10 +65,8 @@ final class SearchCall {
                         .setScanReason(found.scanReason())
                         .setNext(Objects.requireNonNullElse(found.next(), ByteString.EMPTY));
         for (Found.Hit hit : found.hits()) {
-            response.addHits(
-                    SearchHit.newBuilder()
-                            .setKv(hit.version())
-                            .setFields(Objects.requireNonNullElse(hit.fields(), "")));
+            String fields = Objects.requireNonNullElse(hit.fields(), "");
+            response.addHits(SearchHit.newBuilder().setKv(hit.version()).setFields(fields));
         }
         return response.build();
     }

@@ -63,15 +63,12 @@ final class DataChecks {
     }
 
     private synchronized List<Verification.Checks> ofTenants() {
-        return node.tenants().all().stream()
-                .map(
-                        tenant ->
-                                tenants.computeIfAbsent(
-                                        tenant,
-                                        added ->
-                                                verification
-                                                .new Checks(hashesOf(added), added::name)))
-                .toList();
+        return node.tenants().all().stream().map(tenant -> checksOf(tenant)).toList();
+    }
+
+    private Verification.Checks checksOf(Tenant tenant) {
+        return tenants.computeIfAbsent(
+                tenant, added -> verification.new Checks(hashesOf(added), added::name));
     }
 
     /**

@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -34,10 +35,8 @@ final class StoreSockets extends SSLSocketFactory {
         var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(authorities);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(
-                SystemPropertyTlsKeyManagersProvider.create().keyManagers(),
-                trust.getTrustManagers(),
-                null);
+        KeyManager[] keys = SystemPropertyTlsKeyManagersProvider.create().keyManagers();
+        context.init(keys, trust.getTrustManagers(), null);
         this.bundle = bundle;
         this.sockets = context.getSocketFactory();
     }
@@ -59,12 +58,9 @@ final class StoreSockets extends SSLSocketFactory {
                     ? last
                     : new StoreSockets(bundle, authorities(PemFile.parse(file, bundle)));
         } catch (GeneralSecurityException | IOException | UnusableCertificateException e) {
+            String source = file == null ? "Java's trust store" : "AWS_CA_BUNDLE";
             throw new UnusableCertificateException(
-                    "cannot use %s: %s"
-                            .formatted(
-                                    file == null ? "Java's trust store" : "AWS_CA_BUNDLE",
-                                    e.getMessage()),
-                    e);
+                    "cannot use %s: %s".formatted(source, e.getMessage()), e);
         }
     }
 

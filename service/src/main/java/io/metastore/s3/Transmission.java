@@ -66,12 +66,9 @@ final class Transmission implements ExecutableHttpRequest {
 
     private HttpExecuteResponse send(SdkHttpRequest head) throws IOException {
         writing = false;
-        ExecutableHttpRequest prepared =
-                connections.prepareRequest(
-                        HttpExecuteRequest.builder()
-                                .request(head)
-                                .contentStreamProvider(this::body)
-                                .build());
+        var execution =
+                HttpExecuteRequest.builder().request(head).contentStreamProvider(this::body);
+        ExecutableHttpRequest prepared = connections.prepareRequest(execution.build());
         sending = prepared;
         long period = stallMax.toNanos() / CHECKS_PER_LIMIT;
         Future<?> watch =

@@ -21,6 +21,7 @@ public final class CertCommand {
     private CertCommand() {}
 
     public static Command command() {
+        Flag name = Flag.text("name", "MetaStore CA", "Common name of the authority.");
         return Command.group(
                         "cert",
                         "Creates certificates for the members and clients of a cluster.",
@@ -31,11 +32,7 @@ public final class CertCommand {
                                         CertCommand::authority)
                                 .explained(
                                         "Members and clients need ca.crt. Anyone who has ca.key can issue certificates.")
-                                .with(
-                                        Flag.text(
-                                                "name",
-                                                "MetaStore CA",
-                                                "Common name of the authority."))
+                                .with(name)
                                 .examples("cert ca"),
                         Command.of(
                                         "member",
@@ -73,10 +70,8 @@ public final class CertCommand {
     private static int member(Invocation call) {
         var files = new CertFiles(call.arguments());
         String name = call.arguments().word(0);
-        List<String> hosts =
-                Stream.concat(LOCAL.stream(), call.arguments().list("hosts", host -> host).stream())
-                        .distinct()
-                        .toList();
+        List<String> given = call.arguments().list("hosts", host -> host);
+        List<String> hosts = Stream.concat(LOCAL.stream(), given.stream()).distinct().toList();
         var profile = new CertificateProfile(name, hosts, true, files.validity(DAYS));
         String written = files.write(name, files.authority(Clock.systemUTC()).issue(profile));
         return created(call, written + ", for " + String.join(", ", hosts));

@@ -4,6 +4,7 @@ import io.metastore.cli.flags.Flag;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The help of commands, made from their descriptions. */
 public final class HelpText {
@@ -57,10 +58,8 @@ public final class HelpText {
     String ofTool(String path, Command command) {
         Command.Usage usage = command.usage();
         var text = new StringBuilder();
-        (usage.summary() + "\n\n" + usage.details())
-                .strip()
-                .lines()
-                .forEach(line -> text.append(wrapped("", line)));
+        String about = (usage.summary() + "\n\n" + usage.details()).strip();
+        about.lines().forEach(line -> text.append(wrapped("", line)));
         String arguments = command.isGroup() ? "<command>" : usage.arguments();
         text.append(
                 "\nUsage: %s %s [flags]\n".formatted(program, (path + " " + arguments).strip()));
@@ -86,12 +85,8 @@ public final class HelpText {
     }
 
     private static String flags(Collection<Flag> flags) {
-        int width =
-                flags.stream()
-                        .mapToInt(flag -> shown(flag).length())
-                        .filter(length -> length <= FLAG_WIDTH_MAX)
-                        .max()
-                        .orElse(0);
+        IntStream widths = flags.stream().mapToInt(flag -> shown(flag).length());
+        int width = widths.filter(length -> length <= FLAG_WIDTH_MAX).max().orElse(0);
         return flags.stream()
                 .map(flag -> row(shown(flag), width, flag.help() + facts(flag)))
                 .collect(Collectors.joining());

@@ -3,6 +3,7 @@ package io.metastore.cli.command;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
+import io.metastore.cli.flags.Flag;
 import io.metastore.cli.flags.Terminal;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolContext;
@@ -10,6 +11,7 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.text.ExplainedFailure;
 import io.metastore.text.NearestName;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -57,11 +59,8 @@ public final class ToolRunner {
             }
         }
         if (command.isGroup() && !rest.isEmpty() && !rest.get(0).startsWith("-")) {
-            throw wrong(
-                    path,
-                    unknown(
-                            rest.get(0),
-                            command.subcommands().stream().map(Command::name).toList()));
+            List<String> names = command.subcommands().stream().map(Command::name).toList();
+            throw wrong(path, unknown(rest.get(0), names));
         }
         Arguments arguments;
         try {
@@ -80,10 +79,8 @@ public final class ToolRunner {
     }
 
     private Arguments read(Command command, List<String> rest) {
-        Arguments arguments =
-                Arguments.parseForTool(
-                        rest,
-                        Stream.concat(command.flags().stream(), Stream.of(Command.HELP)).toList());
+        Stream<Flag> known = Stream.concat(command.flags().stream(), Stream.of(Command.HELP));
+        Arguments arguments = Arguments.parseForTool(rest, known.toList());
         if (arguments.isOn(Command.HELP.name())) {
             return arguments;
         }
@@ -110,11 +107,8 @@ public final class ToolRunner {
     /** The error for a name that is none of these commands. */
     public static String unknown(String name, List<String> commands) {
         var longer = commands.stream().filter(command -> command.startsWith(name)).findFirst();
-        String meant =
-                NearestName.of(name, commands)
-                        .or(() -> longer)
-                        .map("; did you mean %s?"::formatted)
-                        .orElse("");
+        Optional<String> nearest = NearestName.of(name, commands).or(() -> longer);
+        String meant = nearest.map("; did you mean %s?"::formatted).orElse("");
         return "unknown command \"%s\"%s".formatted(name, meant);
     }
 

@@ -144,11 +144,8 @@ enum CommandTable {
 
     private static int version(Invocation call) {
         String release = EtcdVersion.RELEASE;
-        call.terminal()
-                .print(
-                        "etcdctl version: %s\nAPI version: %s\n"
-                                .formatted(
-                                        release, release.substring(0, release.lastIndexOf('.'))));
+        String api = release.substring(0, release.lastIndexOf('.'));
+        call.terminal().print("etcdctl version: %s\nAPI version: %s\n".formatted(release, api));
         return ExitCodes.OK;
     }
 }

@@ -23,10 +23,8 @@ public record MemberWithoutUrl(String label) {
     }
 
     private static MemberWithoutUrl of(Member member) {
-        String name =
-                member.getName().isEmpty()
-                        ? String.join(",", member.getPeerURLsList())
-                        : member.getName();
+        boolean unnamed = member.getName().isEmpty();
+        String name = unnamed ? String.join(",", member.getPeerURLsList()) : member.getName();
         return new MemberWithoutUrl(
                 "member %s (%s)"
                         .formatted(new MemberId(member.getID()), ControlCharacters.escaped(name)));

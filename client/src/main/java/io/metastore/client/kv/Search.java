@@ -23,12 +23,8 @@ public record Search(Bytes prefix, String selector, String where, String select,
 
     /** Adds conditions. All must hold. */
     public Search where(String conditions) {
-        return new Search(
-                prefix,
-                selector,
-                where.isBlank() ? conditions : where + "," + conditions,
-                select,
-                revision);
+        String all = where.isBlank() ? conditions : where + "," + conditions;
+        return new Search(prefix, selector, all, select, revision);
     }
 
     /**

@@ -69,12 +69,8 @@ public final class BackupAgents {
         args.addAll(ToolJobs.flag("interval", settings.interval()));
         args.addAll(ToolJobs.flag("base-every", settings.baseEvery()));
         args.addAll(ToolJobs.flag("keep", settings.keep()));
-        Deployment agent =
-                Agents.deployment(
-                        cluster,
-                        images,
-                        names.backupAgent(),
-                        Agents.tool(cluster, COMPONENT, args, access, settings.resources()));
+        ToolJobs.Tool tool = Agents.tool(cluster, COMPONENT, args, access, settings.resources());
+        Deployment agent = Agents.deployment(cluster, images, names.backupAgent(), tool);
         agent.getSpec()
                 .getTemplate()
                 .getMetadata()

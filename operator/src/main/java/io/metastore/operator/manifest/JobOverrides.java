@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of {@code spec.pod} that a job cannot take over as they are. */
@@ -82,12 +83,10 @@ record JobOverrides(Map<String, String> labels, @Nullable Affinity affinity, Lis
         if (variable.getValue() == null || !JAVA_VARIABLE.matcher(variable.getName()).matches()) {
             return variable;
         }
+        Stream<String> options =
+                JAVA_OPTION.matcher(variable.getValue()).results().map(MatchResult::group);
         String properties =
-                JAVA_OPTION
-                        .matcher(variable.getValue())
-                        .results()
-                        .map(MatchResult::group)
-                        .filter(option -> option.replaceFirst("^[\"']", "").startsWith("-D"))
+                options.filter(option -> option.replaceFirst("^[\"']", "").startsWith("-D"))
                         .collect(Collectors.joining(" "));
         return new EnvVar(variable.getName(), properties, null);
     }

@@ -41,21 +41,15 @@ public final class MemberProperties {
     }
 
     private static void mountOverrides(PodTemplateSpec pod) {
-        pod.getSpec()
-                .getVolumes()
-                .add(
-                        new VolumeBuilder()
-                                .withName(OVERRIDES)
-                                .withNewDownwardAPI()
-                                .addNewItem()
-                                .withPath(OVERRIDES)
-                                .withNewFieldRef(
-                                        "v1",
-                                        "metadata.annotations['%s']"
-                                                .formatted(OVERRIDES_ANNOTATION))
-                                .endItem()
-                                .endDownwardAPI()
-                                .build());
+        var source =
+                new VolumeBuilder()
+                        .withName(OVERRIDES)
+                        .withNewDownwardAPI()
+                        .addNewItem()
+                        .withPath(OVERRIDES)
+                        .withNewFieldRef(
+                                "v1", "metadata.annotations['%s']".formatted(OVERRIDES_ANNOTATION));
+        pod.getSpec().getVolumes().add(source.endItem().endDownwardAPI().build());
         member(pod)
                 .getVolumeMounts()
                 .add(new VolumeMountBuilder().withName(OVERRIDES).withMountPath(MOUNT).build());

@@ -81,10 +81,9 @@ public final class MoveJobs {
         if (cluster.getSpec().tenantsOrDefault().overcommits()) {
             args.add("--overcommit");
         }
+        var mount = new Mount(poolFile(), DIRECTORY);
         BackupAccess access =
-                new BackupAccess(
-                                "", List.of(), List.of(), List.of(new Mount(poolFile(), DIRECTORY)))
-                        .asRoot(names);
+                new BackupAccess("", List.of(), List.of(), List.of(mount)).asRoot(names);
         Job job =
                 ToolJobs.job(
                         Owner.metadata(cluster, name(tenant)),
@@ -92,27 +91,22 @@ public final class MoveJobs {
                         images,
                         Agents.tool(cluster, "move", args, access, null),
                         Agents.overrides(cluster));
+        String generation = String.valueOf(tenant.getMetadata().getGeneration());
         job.getMetadata()
                 .setAnnotations(
                         Map.of(
                                 ACTION_ANNOTATION,
                                 action.name(),
                                 GENERATION_ANNOTATION,
-                                String.valueOf(tenant.getMetadata().getGeneration())));
+                                generation));
         // After a failure, the operator decides whether to go on or back.
         job.getSpec().setBackoffLimit(0);
         PodTemplateSpec pod = job.getSpec().getTemplate();
-        pod.getMetadata()
-                .getAnnotations()
-                .put(
-                        POOL_ANNOTATION,
-                        POOL.formatted(
-                                tenant.home(), url(names, tenant.home()), to, url(names, to)));
+        String pool = POOL.formatted(tenant.home(), url(names, tenant.home()), to, url(names, to));
+        pod.getMetadata().getAnnotations().put(POOL_ANNOTATION, pool);
 
-        long unused =
-                Agents.requestDisk(
-                        pod.getSpec().getContainers().get(0),
-                        TenantFacts.moveBytes(Agents.snapshotBytesMax(StandIns.of(tenant, null))));
+        long bytes = TenantFacts.moveBytes(Agents.snapshotBytesMax(StandIns.of(tenant, null)));
+        long unused = Agents.requestDisk(pod.getSpec().getContainers().get(0), bytes);
         return job;
     }
 

@@ -38,14 +38,11 @@ public final class StandIns {
                         .withUid(tenant.getMetadata().getUid())
                         .withOwnerReferences(Owner.reference(tenant))
                         .build());
+        BackupSchedule schedule =
+                backup == null ? null : schedule(backup, tenant.nameInCluster() + "-continuous");
         standIn.setSpec(
                 ClusterSpec.ofTenant(
-                        image,
-                        quota(tenant),
-                        backup == null ? null : backup.pod(),
-                        backup == null
-                                ? null
-                                : schedule(backup, tenant.nameInCluster() + "-continuous")));
+                        image, quota(tenant), backup == null ? null : backup.pod(), schedule));
         standIn.setStatus(ClusterStatus.ofBackup(status.backup(), status.conditions()));
         return standIn;
     }

@@ -1,5 +1,6 @@
 package io.metastore.operator.manifest;
 
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
@@ -67,18 +68,11 @@ public final class Standbys {
             args.add("--backup=" + access.address());
         }
         access = access.asRoot(names).withPrimary(spec.secretName(), entries);
-        Deployment follower =
-                Agents.deployment(
-                        cluster,
-                        images,
-                        names.follower(),
-                        Agents.tool(cluster, FOLLOWER, args, access, spec.resources()));
+        ToolJobs.Tool tool = Agents.tool(cluster, FOLLOWER, args, access, spec.resources());
+        Deployment follower = Agents.deployment(cluster, images, names.follower(), tool);
         if (!user.isEmpty()) {
-            follower.getSpec()
-                    .getTemplate()
-                    .getMetadata()
-                    .getAnnotations()
-                    .put(USER_ANNOTATION, user);
+            ObjectMeta metadata = follower.getSpec().getTemplate().getMetadata();
+            metadata.getAnnotations().put(USER_ANNOTATION, user);
         }
         return follower;
     }
@@ -124,10 +118,8 @@ public final class Standbys {
         if (promotesTenants(cluster)) {
             args = BackupAccess.joined(args, List.of("--all-tenants"));
         }
-        BackupAccess access =
-                BackupAccess.NONE
-                        .asRoot(names)
-                        .withPrimary(planned ? spec.secretName() : null, entries);
+        String secret = planned ? spec.secretName() : null;
+        BackupAccess access = BackupAccess.NONE.asRoot(names).withPrimary(secret, entries);
         Job job =
                 ToolJobs.job(
                         Owner.metadata(cluster, names.promotionJob()),
@@ -161,11 +153,8 @@ public final class Standbys {
     public static Job abort(MetaStoreCluster cluster, Job unfinished) {
         PodTemplateSpec pod =
                 new PodTemplateSpecBuilder(unfinished.getSpec().getTemplate()).build();
-        pod.getMetadata()
-                .getLabels()
-                .keySet()
-                .removeIf(
-                        label -> label.matches("(batch.kubernetes.io/)?(controller-uid|job-name)"));
+        Set<String> labels = pod.getMetadata().getLabels().keySet();
+        labels.removeIf(label -> label.matches("(batch.kubernetes.io/)?(controller-uid|job-name)"));
         pod.getSpec().getContainers().get(0).getArgs().add("--abort");
         return new JobBuilder()
                 .withMetadata(Owner.metadata(cluster, Names.of(cluster).abortJob()))
@@ -190,15 +179,12 @@ public final class Standbys {
      */
     static void addToken(MetaStoreCluster cluster, PodTemplateSpec pod) {
         if (cluster.getSpec().standby() != null) {
-            pod.getSpec()
-                    .getContainers()
-                    .get(0)
-                    .getArgs()
-                    .replaceAll(
-                            flag ->
-                                    flag.startsWith("--initial-cluster-token=")
-                                            ? flag + "/" + cluster.getMetadata().getUid()
-                                            : flag);
+            List<String> args = pod.getSpec().getContainers().get(0).getArgs();
+            args.replaceAll(
+                    flag ->
+                            flag.startsWith("--initial-cluster-token=")
+                                    ? flag + "/" + cluster.getMetadata().getUid()
+                                    : flag);
         }
     }
 }

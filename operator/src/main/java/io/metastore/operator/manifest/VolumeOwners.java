@@ -23,11 +23,9 @@ public final class VolumeOwners {
         if (!cluster.getSpec().storageOrDefault().deletesWhenDeleted()) {
             owners.removeIf(owner -> owner.getUid().equals(cluster.getMetadata().getUid()));
         } else if (owners.stream().noneMatch(owner -> owner.getKind().equals(cluster.getKind()))) {
+            OwnerReference reference = Owner.reference(cluster);
             // A claim that a deleted cluster of this name still owns is about to go.
-            owners.add(
-                    new OwnerReferenceBuilder(Owner.reference(cluster))
-                            .withController(null)
-                            .build());
+            owners.add(new OwnerReferenceBuilder(reference).withController(null).build());
         }
         return owners;
     }

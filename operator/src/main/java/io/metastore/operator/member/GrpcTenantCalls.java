@@ -41,10 +41,8 @@ public final class GrpcTenantCalls implements TenantCalls {
 
     @Override
     public ListTenantsResponse list(MemberAddress address) {
-        return call(
-                address,
-                TenantsGrpc.getListTenantsMethod(),
-                ListTenantsRequest.newBuilder().setBrief(true).build());
+        var request = ListTenantsRequest.newBuilder().setBrief(true).build();
+        return call(address, TenantsGrpc.getListTenantsMethod(), request);
     }
 
     @Override
@@ -55,29 +53,22 @@ public final class GrpcTenantCalls implements TenantCalls {
     @Override
     public TenantInfo set(
             MemberAddress address, String name, TenantSettings settings, boolean overcommit) {
-        var request =
-                SetTenantRequest.newBuilder()
-                        .setName(name)
-                        .setSettings(settings)
-                        .setOvercommit(overcommit);
+        var request = SetTenantRequest.newBuilder().setName(name).setSettings(settings);
+        request.setOvercommit(overcommit);
         return call(address, TenantsGrpc.getSetTenantMethod(), request.build()).getTenant();
     }
 
     @Override
     public void remove(MemberAddress address, TenantInfo tenant) {
-        var request =
-                RemoveTenantRequest.newBuilder()
-                        .setName(tenant.getName())
-                        .setClusterId(tenant.getClusterId());
+        var request = RemoveTenantRequest.newBuilder().setName(tenant.getName());
+        request.setClusterId(tenant.getClusterId());
         var unused = call(address, TenantsGrpc.getRemoveTenantMethod(), request.build());
     }
 
     @Override
     public long read(MemberAddress address) {
-        var request =
-                RangeRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("health"))
-                        .setCountOnly(true);
+        ByteString key = ByteString.copyFromUtf8("health");
+        var request = RangeRequest.newBuilder().setKey(key).setCountOnly(true);
         return call(address, KVGrpc.getRangeMethod(), request.build()).getHeader().getClusterId();
     }
 

@@ -19,10 +19,8 @@ public record Upgrade(ImageVerdict image, OptionalInt levelDue) {
         if (upgrade.levelDue.isEmpty() || upgrade.image.stage() != ImageVerdict.Stage.Accepted) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Act(
-                        new Step.FinishUpgrade(),
-                        "finish the upgrade: raise the level to " + upgrade.levelDue.getAsInt()));
+        String reason = "finish the upgrade: raise the level to " + upgrade.levelDue.getAsInt();
+        return Optional.of(new Act(new Step.FinishUpgrade(), reason));
     }
 
     /** Until an image is accepted, the desired template is one with the present image. */

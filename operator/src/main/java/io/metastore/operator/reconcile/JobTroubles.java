@@ -52,10 +52,8 @@ public final class JobTroubles {
         if ("Pending".equals(pod.getStatus().getPhase())) {
             return obstacle(pod).map(JobTroubles::start);
         }
-        return printed(
-                        pod.getStatus().getContainerStatuses().stream()
-                                .map(ContainerStatus::getLastState)
-                                .filter(Objects::nonNull))
+        Stream<ContainerStatus> statuses = pod.getStatus().getContainerStatuses().stream();
+        return printed(statuses.map(ContainerStatus::getLastState).filter(Objects::nonNull))
                 .map(JobTroubles::end);
     }
 

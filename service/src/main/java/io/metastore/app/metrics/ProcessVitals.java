@@ -73,14 +73,12 @@ public final class ProcessVitals implements TopService.VitalsMeter {
         Reading last = process.get();
         double percentNanos = Math.max(1, last.nanos() - first.nanos()) / 100.0;
         Runtime runtime = Runtime.getRuntime();
+        double paused = (last.pausedNanos() - first.pausedNanos()) / percentNanos;
         Vitals.Builder vitals =
                 Vitals.newBuilder()
                         .setDiskWaitMillis(TimeUnit.NANOSECONDS.toMillis(last.diskWaitNanos()))
                         // A pause counts when it has ended, and may have begun before.
-                        .setPausedPercent(
-                                Math.min(
-                                        100,
-                                        (last.pausedNanos() - first.pausedNanos()) / percentNanos))
+                        .setPausedPercent(Math.min(100, paused))
                         .setCpuPercent((last.cpuNanos() - first.cpuNanos()) / percentNanos)
                         .setHeapBytes(runtime.totalMemory() - runtime.freeMemory())
                         .setHeapBytesMax(runtime.maxMemory())

@@ -73,12 +73,8 @@ public final class LogLevel {
             restore(changes);
             return;
         }
-        use(
-                wanted,
-                LogLine.info(
-                                "the log level is %s for %s"
-                                        .formatted(wanted, GoDuration.text(duration)))
-                        .event("log-level"));
+        String text = "the log level is %s for %s".formatted(wanted, GoDuration.text(duration));
+        use(wanted, LogLine.info(text).event("log-level"));
         long change = changes;
         end = timer.schedule(() -> restore(change), duration.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -98,10 +94,8 @@ public final class LogLevel {
 
     private synchronized void restore(long change) {
         if (change == changes && end != null) {
-            use(
-                    configured,
-                    LogLine.info("the log level is %s again".formatted(configured))
-                            .event("log-level"));
+            String text = "the log level is %s again".formatted(configured);
+            use(configured, LogLine.info(text).event("log-level"));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.metastore.app.reload;
 
+import io.metastore.api.admin.ChangedSetting;
 import io.metastore.api.admin.LogLevelRequest;
 import io.metastore.api.admin.LogLevelResponse;
 import io.metastore.api.admin.ReloadSettingsResponse;
@@ -211,10 +212,9 @@ public final class Reloads implements RunningSettings, AutoCloseable {
 
     private void requireSameMember(NodeConfig.Member running, NodeConfig.Member read) {
         requireSame("name", running.name(), read.name());
-        requireSame(
-                "data-dir",
-                running.dataDirectory().toAbsolutePath().normalize(),
-                read.dataDirectory().toAbsolutePath().normalize());
+        Path was = running.dataDirectory().toAbsolutePath().normalize();
+        Path now = read.dataDirectory().toAbsolutePath().normalize();
+        requireSame("data-dir", was, now);
     }
 
     private void requireSame(String setting, Object running, Object read) {
@@ -249,19 +249,15 @@ public final class Reloads implements RunningSettings, AutoCloseable {
     private static LogLine line(ReloadSettingsResponse response) {
         String changes =
                 response.getChangedList().stream()
-                        .map(
-                                each ->
-                                        "%s from %s to %s"
-                                                .formatted(
-                                                        each.getName(),
-                                                        each.getPrevious(),
-                                                        each.getValue()))
+                        .map(Reloads::describe)
                         .collect(Collectors.joining(", "));
-        return LogLine.info(
-                        "reloaded the settings: "
-                                + (changes.isEmpty() ? "nothing has changed" : changes))
-                .detail("files", response.getFilesList())
-                .event("settings");
+        String text =
+                "reloaded the settings: " + (changes.isEmpty() ? "nothing has changed" : changes);
+        return LogLine.info(text).detail("files", response.getFilesList()).event("settings");
+    }
+
+    private static String describe(ChangedSetting each) {
+        return "%s from %s to %s".formatted(each.getName(), each.getPrevious(), each.getValue());
     }
 
     /** Whether the last reload has accepted the files; true before the first one. */

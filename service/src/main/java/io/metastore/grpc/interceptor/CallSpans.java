@@ -14,6 +14,7 @@ import io.metastore.tracing.RequestSpan;
 import io.metastore.tracing.Tracing;
 import jakarta.enterprise.inject.spi.Prioritized;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -65,12 +66,9 @@ public final class CallSpans implements ServerInterceptor, Prioritized {
             return next.startCall(call, headers);
         }
         String method = call.getMethodDescriptor().getFullMethodName();
-        RequestSpan span =
-                tracing.begin(
-                        method,
-                        name ->
-                                headers.get(
-                                        Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER)));
+        Function<String, String> header =
+                name -> headers.get(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER));
+        RequestSpan span = tracing.begin(method, header);
         if (span == null) {
             return next.startCall(call, headers);
         }

@@ -35,10 +35,8 @@ final class Ledger {
 
     /** The highest number if it does not count. */
     long bytes() {
-        long bytes =
-                counts.getAsBoolean()
-                        ? defaultBytes(engine) + tenantsBytes.getAsLong()
-                        : Long.MAX_VALUE;
+        boolean counted = counts.getAsBoolean();
+        long bytes = counted ? defaultBytes(engine) + tenantsBytes.getAsLong() : Long.MAX_VALUE;
         recentBytes = bytes;
         return bytes;
     }

@@ -114,10 +114,8 @@ final class FieldIndex {
 
     private void changed(WriteBatch batch, ChangeKind kind, KeyValue stored) {
         if (range.contains(stored.getKey())) {
-            set(
-                    batch,
-                    stored.getKey().toByteArray(),
-                    kind == ChangeKind.PUT ? terms(stored) : null);
+            byte[] key = stored.getKey().toByteArray();
+            set(batch, key, kind == ChangeKind.PUT ? terms(stored) : null);
         }
     }
 

@@ -47,16 +47,16 @@ public final class IndexService {
     /** The members build the index afterwards. */
     public CompletionStage<IndexResponse> add(AddIndexRequest request, Caller caller) {
         return caller.changing(
-                request,
-                PermissionCheck::root,
-                () -> {
-                    check(request.getIndex());
-                    return propose(
-                            IndexChange.newBuilder()
-                                    .setIndex(request.getIndex())
-                                    .setIndexesMax(indexesMax.getAsInt()),
-                            caller);
-                });
+                request, PermissionCheck::root, () -> proposeAdding(request, caller));
+    }
+
+    private CompletionStage<IndexResponse> proposeAdding(AddIndexRequest request, Caller caller) {
+        check(request.getIndex());
+        return propose(
+                IndexChange.newBuilder()
+                        .setIndex(request.getIndex())
+                        .setIndexesMax(indexesMax.getAsInt()),
+                caller);
     }
 
     private static void check(Index index) {
@@ -77,25 +77,24 @@ public final class IndexService {
 
     public CompletionStage<IndexResponse> remove(RemoveIndexRequest request, Caller caller) {
         return caller.changing(
-                request,
-                PermissionCheck::root,
-                () -> {
-                    if (!NAME.matcher(request.getName()).matches()) {
-                        throw EtcdError.INDEX_NOT_FOUND.exception();
-                    }
-                    return propose(
-                            IndexChange.newBuilder()
-                                    .setIndex(Index.newBuilder().setName(request.getName()))
-                                    .setRemove(true),
-                            caller);
-                });
+                request, PermissionCheck::root, () -> proposeRemoval(request, caller));
+    }
+
+    private CompletionStage<IndexResponse> proposeRemoval(
+            RemoveIndexRequest request, Caller caller) {
+        if (!NAME.matcher(request.getName()).matches()) {
+            throw EtcdError.INDEX_NOT_FOUND.exception();
+        }
+        return propose(
+                IndexChange.newBuilder()
+                        .setIndex(Index.newBuilder().setName(request.getName()))
+                        .setRemove(true),
+                caller);
     }
 
     private CompletionStage<IndexResponse> propose(IndexChange.Builder change, Caller caller) {
-        return proposer.submit(
-                        caller.authored(Command.newBuilder().setIndexChange(change)),
-                        caller.executor(),
-                        caller.trace())
+        Command command = caller.authored(Command.newBuilder().setIndexChange(change));
+        return proposer.submit(command, caller.executor(), caller.trace())
                 .thenApply(
                         index -> {
                             indexes.tick();

@@ -51,11 +51,8 @@ public final class Lookup {
     }
 
     private static long count(FieldIndex.State state, long term) {
-        return state.rows()
-                .count(
-                        FieldIndex.BY_TERM,
-                        FieldIndex.row(term, new byte[0]),
-                        FieldIndex.endOf(term));
+        byte[] first = FieldIndex.row(term, new byte[0]);
+        return state.rows().count(FieldIndex.BY_TERM, first, FieldIndex.endOf(term));
     }
 
     public String name() {

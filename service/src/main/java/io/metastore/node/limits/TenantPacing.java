@@ -208,20 +208,13 @@ public final class TenantPacing implements Pacing {
             Caller caller,
             Supplier<CompletionStage<T>> operation) {
         var covered = new CoveredKeys(request);
-        long waitNanos =
-                admitted(
-                        Math.max(writes.waitNanos(), writtenBytes.waitNanos()),
-                        EtcdError.TENANT_WRITES);
+        long dueNanos = Math.max(writes.waitNanos(), writtenBytes.waitNanos());
+        long waitNanos = admitted(dueNanos, EtcdError.TENANT_WRITES);
         writes.take(covered.changes(), now.getWritesPerSecond());
         writtenBytes.take(request.getSerializedSize(), now.getWriteBytesPerSecond());
-        return charged(
-                after(
-                        waitNanos,
-                        caller,
-                        covered.hasRanges()
-                                ? () -> ranged(covered, now, caller, operation)
-                                : operation),
-                now);
+        Supplier<CompletionStage<T>> work =
+                covered.hasRanges() ? () -> ranged(covered, now, caller, operation) : operation;
+        return charged(after(waitNanos, caller, work), now);
     }
 
     /** Time can be charged only afterwards, so this bounds how long a single write takes. */

@@ -43,10 +43,8 @@ public final class MaintenanceEvents {
         boolean current = !recovering.getAsBoolean();
         long revision = compactRevision.getAsLong();
         if (caughtUp && revision > compacted) {
-            timeline.add(
-                    LogLine.info("the history before revision " + revision + " was compacted")
-                            .fact("revision", revision)
-                            .event("compaction"));
+            String text = "the history before revision " + revision + " was compacted";
+            timeline.add(LogLine.info(text).fact("revision", revision).event("compaction"));
         }
         caughtUp = current;
         compacted = revision;
@@ -59,10 +57,7 @@ public final class MaintenanceEvents {
     }
 
     private void add(String kind, String text) {
-        timeline.add(
-                LogLine.info(self.name() + text)
-                        .fact("member", self.name())
-                        .fact("member-id", Long.toHexString(self.memberId()))
-                        .event(kind));
+        LogLine line = LogLine.info(self.name() + text).fact("member", self.name());
+        timeline.add(line.fact("member-id", Long.toHexString(self.memberId())).event(kind));
     }
 }

@@ -5,6 +5,7 @@ import io.metastore.node.replication.Leadership;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * What the leader does about members that the alarm {@link AlarmType#CORRUPT} names. If it is one
@@ -44,15 +45,11 @@ final class CorruptMembers {
             return;
         }
         if (cluster.isCorrupt()) {
-            health.successors().stream()
-                    .filter(health::isActive)
-                    .findFirst()
-                    .ifPresent(id -> await(handOver.apply(id)));
+            Stream<Long> successors = health.successors().stream().filter(health::isActive);
+            successors.findFirst().ifPresent(id -> await(handOver.apply(id)));
         } else {
-            cluster.corruptMembers().stream()
-                    .filter(cluster::isRemoved)
-                    .findFirst()
-                    .ifPresent(id -> await(clearAlarm.apply(id)));
+            Stream<Long> removed = cluster.corruptMembers().stream().filter(cluster::isRemoved);
+            removed.findFirst().ifPresent(id -> await(clearAlarm.apply(id)));
         }
     }
 

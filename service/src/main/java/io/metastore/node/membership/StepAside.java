@@ -142,12 +142,13 @@ public final class StepAside {
     private Optional<Member> successor() {
         List<Long> fit = peers.successors().stream().filter(peers::isFit).toList();
         return fit.stream()
-                .filter(
-                        id ->
-                                isMajority(
-                                        fit.stream().filter(other -> connected(id, other)).count()))
+                .filter(id -> reachesMajority(fit, id))
                 .findFirst()
                 .flatMap(cluster::member);
+    }
+
+    private boolean reachesMajority(List<Long> fit, Long id) {
+        return isMajority(fit.stream().filter(other -> connected(id, other)).count());
     }
 
     private boolean connected(long one, long other) {

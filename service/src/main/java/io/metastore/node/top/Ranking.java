@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Adds up the results of measurements, and keeps the busiest rows of each list. */
 final class Ranking {
@@ -23,10 +24,8 @@ final class Ranking {
         this.results = results;
         this.order = order;
         this.limit = limit;
-        total =
-                results.stream()
-                        .map(TopResponse::getTotal)
-                        .reduce(Load.getDefaultInstance(), Ranking::sum);
+        Stream<Load> totals = results.stream().map(TopResponse::getTotal);
+        total = totals.reduce(Load.getDefaultInstance(), Ranking::sum);
     }
 
     static TopResponse.Builder of(List<TopResponse> results, Order order, int limit) {

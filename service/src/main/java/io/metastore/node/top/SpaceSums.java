@@ -72,11 +72,7 @@ final class SpaceSums {
     }
 
     private static Space space(long[] sums) {
-        return Space.newBuilder()
-                .setKeys(sums[0])
-                .setLiveBytes(sums[1])
-                .setVersions(sums[2])
-                .setHistoryBytes(sums[3])
-                .build();
+        var space = Space.newBuilder().setKeys(sums[0]).setLiveBytes(sums[1]);
+        return space.setVersions(sums[2]).setHistoryBytes(sums[3]).build();
     }
 }

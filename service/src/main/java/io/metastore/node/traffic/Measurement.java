@@ -107,11 +107,7 @@ public final class Measurement {
     }
 
     private static Load load(long[] sums, double seconds) {
-        return Load.newBuilder()
-                .setRequests(sums[0] / seconds)
-                .setWrites(sums[1] / seconds)
-                .setBytes(sums[2] / seconds)
-                .setEvents(sums[3] / seconds)
-                .build();
+        var load = Load.newBuilder().setRequests(sums[0] / seconds).setWrites(sums[1] / seconds);
+        return load.setBytes(sums[2] / seconds).setEvents(sums[3] / seconds).build();
     }
 }

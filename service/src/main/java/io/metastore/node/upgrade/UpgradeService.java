@@ -122,10 +122,8 @@ public final class UpgradeService {
 
     /** The program of this member, and the level that it has applied. */
     public VersionResponse version() {
-        return VersionResponse.newBuilder()
-                .setProgram(ThisProgram.describe())
-                .setLevel(level.current())
-                .build();
+        Program program = ThisProgram.describe();
+        return VersionResponse.newBuilder().setProgram(program).setLevel(level.current()).build();
     }
 
     /** What this member tells the others about its program. */

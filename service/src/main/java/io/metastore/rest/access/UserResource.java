@@ -9,6 +9,7 @@ import io.metastore.api.etcdserverpb.AuthUserAddRequest;
 import io.metastore.api.etcdserverpb.AuthUserChangePasswordRequest;
 import io.metastore.api.etcdserverpb.AuthUserDeleteRequest;
 import io.metastore.api.etcdserverpb.AuthUserGetRequest;
+import io.metastore.api.etcdserverpb.AuthUserGetResponse;
 import io.metastore.api.etcdserverpb.AuthUserGrantRoleRequest;
 import io.metastore.api.etcdserverpb.AuthUserRevokeRoleRequest;
 import io.metastore.node.auth.AuthService;
@@ -85,12 +86,9 @@ public final class UserResource {
     @Operation(summary = "The roles of a user. Everybody may ask for the own ones.")
     public Uni<AtRevision<UserRoles>> getUser(@PathParam("name") String name, @Context Call call) {
         var request = AuthUserGetRequest.newBuilder().setName(name).build();
-        return uni(service(call).userGet(request, call.caller()))
-                .map(
-                        user ->
-                                AtRevision.of(
-                                        user.getHeader(),
-                                        new UserRoles(name, user.getRolesList())));
+        Uni<AuthUserGetResponse> found = uni(service(call).userGet(request, call.caller()));
+        return found.map(
+                user -> AtRevision.of(user.getHeader(), new UserRoles(name, user.getRolesList())));
     }
 
     @DELETE
@@ -107,10 +105,8 @@ public final class UserResource {
     @Operation(summary = "Gives a user another password. Its sessions end.")
     public Uni<AtRevision<UserRoles>> changePassword(
             @PathParam("name") String name, NewPassword body, @Context Call call) {
-        var request =
-                AuthUserChangePasswordRequest.newBuilder()
-                        .setName(name)
-                        .setPassword(body.password());
+        var request = AuthUserChangePasswordRequest.newBuilder().setName(name);
+        request.setPassword(body.password());
         return uni(service(call).userChangePassword(request.build(), call.caller()))
                 .chain(() -> getUser(name, call));
     }

@@ -1,6 +1,7 @@
 package io.metastore.rest.browse;
 
 import io.metastore.api.admin.RevisionAtRequest;
+import io.metastore.api.admin.RevisionAtResponse;
 import io.metastore.api.admin.RevisionTimesRequest;
 import io.metastore.node.browse.TimeService;
 import io.metastore.rest.exchange.Call;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Lets clients give a time wherever they can give a revision to read. Event loop. */
 public final class TimeEndpoints {
@@ -50,10 +52,11 @@ public final class TimeEndpoints {
         if (revision == 0) {
             throw Parameters.invalid("revision", "or \"at\" must say what to look up");
         }
+        boolean serializable = call.parameters().flag("serializable");
         var request =
                 RevisionTimesRequest.newBuilder()
                         .addRevisions(revision)
-                        .setSerializable(call.parameters().flag("serializable"));
+                        .setSerializable(serializable);
         return times.timesOf(request.build(), call.caller())
                 .thenApply(found -> reply(call, revision, found.getUnixSeconds(0)));
     }
@@ -96,29 +99,24 @@ public final class TimeEndpoints {
                 RevisionAtRequest.newBuilder()
                         .setUnixSeconds(asked.getEpochSecond() - shift)
                         .setSerializable(parameters.flag("serializable"));
-        return times.revisionAt(request.build(), call.caller())
-                .thenApply(
-                        found -> {
-                            if (found.getRevision() == 0
-                                    || (shift == 0 && !found.getObstacle().isEmpty())) {
-                                throw Parameters.invalid(
-                                        time, "has no revision: " + found.getObstacle());
-                            }
-                            long chosen = found.getRevision() + shift;
-                            String header = "%s; %s=%d".formatted(asked, revision, chosen);
-                            call.exchange()
-                                    .request()
-                                    .response()
-                                    .headers()
-                                    .add("Metastore-Time", header);
-                            return new Call(
-                                    call.exchange(),
-                                    call.variable(),
-                                    parameters.with(revision, chosen),
-                                    call.caller(),
-                                    call.tenant(),
-                                    call.bodyBytesMax());
-                        });
+        Function<RevisionAtResponse, Call> inPast =
+                found -> {
+                    if (found.getRevision() == 0
+                            || (shift == 0 && !found.getObstacle().isEmpty())) {
+                        throw Parameters.invalid(time, "has no revision: " + found.getObstacle());
+                    }
+                    long chosen = found.getRevision() + shift;
+                    String header = "%s; %s=%d".formatted(asked, revision, chosen);
+                    call.exchange().request().response().headers().add("Metastore-Time", header);
+                    return new Call(
+                            call.exchange(),
+                            call.variable(),
+                            parameters.with(revision, chosen),
+                            call.caller(),
+                            call.tenant(),
+                            call.bodyBytesMax());
+                };
+        return times.revisionAt(request.build(), call.caller()).thenApply(inPast);
     }
 
     private Instant parse(Parameters parameters, String name) {

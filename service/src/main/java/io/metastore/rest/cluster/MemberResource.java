@@ -59,10 +59,9 @@ public final class MemberResource {
     @ResponseStatus(201)
     @Operation(summary = "Adds a member, which is to be started afterwards.")
     public Uni<MemberEntry> addMember(NewMember member, @Context Call call) {
+        List<String> urls = atLeastOne(member.peerUrls());
         var request =
-                MemberAddRequest.newBuilder()
-                        .addAllPeerURLs(atLeastOne(member.peerUrls()))
-                        .setIsLearner(member.learner());
+                MemberAddRequest.newBuilder().addAllPeerURLs(urls).setIsLearner(member.learner());
         return uni(cluster.memberAdd(request.build(), call.caller()))
                 .map(added -> MemberEntry.of(added.getMember()));
     }

@@ -174,13 +174,9 @@ public final class RecentResource {
     }
 
     private static ClusterEvent event(SeenEvent event) {
+        String time = Instant.ofEpochMilli(event.unixMillis()).toString();
         return new ClusterEvent(
-                Instant.ofEpochMilli(event.unixMillis()).toString(),
-                event.kind(),
-                event.level(),
-                event.message(),
-                event.facts(),
-                event.seenBy());
+                time, event.kind(), event.level(), event.message(), event.facts(), event.seenBy());
     }
 
     private Figures figures(List<RecentActivity.Sample> samples) {

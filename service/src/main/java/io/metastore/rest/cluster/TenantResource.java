@@ -102,17 +102,13 @@ public final class TenantResource {
     @ResponseStatus(201)
     @Operation(summary = "Adds an empty tenant.", description = ROOT)
     public Uni<TenantResult> addTenant(NewTenant body, @Context Call call) {
+        var change =
+                new TenantChange(
+                        body.hosts(), body.authorities(), body.open(), body.limits(), false);
         var request =
                 AddTenantRequest.newBuilder()
                         .setName(body.name())
-                        .setSettings(
-                                new TenantChange(
-                                                body.hosts(),
-                                                body.authorities(),
-                                                body.open(),
-                                                body.limits(),
-                                                false)
-                                        .settings())
+                        .setSettings(change.settings())
                         .setRootPassword(Objects.requireNonNullElse(body.rootPassword(), ""))
                         .setOvercommit(body.overcommit());
         return result(tenants.add(request.build(), call.caller()));
@@ -133,11 +129,8 @@ public final class TenantResource {
             description = ROOT)
     public Uni<TenantResult> setTenant(
             @PathParam("name") String name, TenantChange body, @Context Call call) {
-        var request =
-                SetTenantRequest.newBuilder()
-                        .setName(name)
-                        .setSettings(body.settings())
-                        .setOvercommit(body.overcommit());
+        var request = SetTenantRequest.newBuilder().setName(name).setSettings(body.settings());
+        request.setOvercommit(body.overcommit());
         return result(tenants.set(request.build(), call.caller()));
     }
 
@@ -160,12 +153,10 @@ public final class TenantResource {
         return getTenant(name, call)
                 .invoke(
                         found -> {
+                            String size = ByteSize.text(found.tenant().sizeBytes());
                             throw ProblemCode.FAILED_PRECONDITION.exception(
                                     "this would delete %d keys and %s for good; send it again with confirm=%s"
-                                            .formatted(
-                                                    found.tenant().keys(),
-                                                    ByteSize.text(found.tenant().sizeBytes()),
-                                                    name));
+                                            .formatted(found.tenant().keys(), size, name));
                         });
     }
 

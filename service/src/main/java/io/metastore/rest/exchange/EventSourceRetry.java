@@ -44,12 +44,10 @@ public final class EventSourceRetry {
         // A client may forget its position when it gets a message without an id.
         String last = exchange.request().getHeader("Last-Event-ID");
         String id = last != null && last.matches("[0-9]+") ? "id: " + last + "\n" : "";
+        String head = pause() + id + "event: rejected\ndata: ";
         exchange.begin(OK, exchange.revision())
                 .putHeader(HttpHeaders.CONTENT_TYPE, TYPE)
                 .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                .end(
-                        Buffer.buffer(pause() + id + "event: rejected\ndata: ")
-                                .appendBuffer(problem)
-                                .appendString("\n\n"));
+                .end(Buffer.buffer(head).appendBuffer(problem).appendString("\n\n"));
     }
 }

@@ -41,10 +41,8 @@ public final class ResourceRoutes {
 
     private static Route route(Method method) {
         Path below = method.getAnnotation(Path.class);
-        String template =
-                Resources.ROOT
-                        + method.getDeclaringClass().getAnnotation(Path.class).value()
-                        + (below == null ? "" : below.value());
+        Path resource = method.getDeclaringClass().getAnnotation(Path.class);
+        String template = Resources.ROOT + resource.value() + (below == null ? "" : below.value());
         String[] query =
                 Stream.concat(
                                 Stream.of(method.getAnnotationsByType(Parameter.class))

@@ -3,6 +3,7 @@ package io.metastore.rest.resource;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Reply;
+import io.metastore.rest.json.JsonContent;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.ApplicationPath;
 import jakarta.ws.rs.core.Application;
@@ -29,11 +30,8 @@ public final class Resources extends Application {
                     result instanceof AtRevision<?> at
                             ? at
                             : new AtRevision<>(exchange.revision(), result);
-            JsonReply.of(
-                            status,
-                            known.revision(),
-                            json -> Json.MAPPER.writeValue(json, known.data()))
-                    .send(exchange);
+            JsonContent content = json -> Json.MAPPER.writeValue(json, known.data());
+            JsonReply.of(status, known.revision(), content).send(exchange);
         };
     }
 

@@ -4,6 +4,7 @@ import static io.metastore.rest.resource.Resources.uni;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.AuthenticateRequest;
+import io.metastore.node.auth.UserAccess;
 import io.metastore.rest.access.Granted;
 import io.metastore.rest.exchange.Call;
 import io.metastore.rest.resource.Empty;
@@ -39,14 +40,10 @@ public final class SessionResource {
     public Uni<Session> getSession(@Context Call call) {
         String name = call.caller().principal().user();
         String user = name.isEmpty() ? null : name;
-        return uni(call.tenant().authentication().service().access(call.caller()))
-                .map(
-                        may ->
-                                new Session(
-                                        user,
-                                        may.all(),
-                                        may.roles(),
-                                        Granted.of(may.permissions())));
+        Uni<UserAccess> access =
+                uni(call.tenant().authentication().service().access(call.caller()));
+        return access.map(
+                may -> new Session(user, may.all(), may.roles(), Granted.of(may.permissions())));
     }
 
     @POST
@@ -57,10 +54,8 @@ public final class SessionResource {
                 AuthenticateRequest.newBuilder()
                         .setName(body.name().toStringUtf8())
                         .setPassword(body.password().toStringUtf8());
-        return uni(call.tenant()
-                        .authentication()
-                        .signIn()
-                        .authenticate(request.build(), call.caller()))
+        var signIn = call.tenant().authentication().signIn();
+        return uni(signIn.authenticate(request.build(), call.caller()))
                 .map(response -> cookie(call, response.getToken()));
     }
 

@@ -90,12 +90,8 @@ public final class OtlpTracing implements Tracing {
                 W3CTraceContextPropagator.getInstance().extract(Context.root(), headers, HEADERS);
         long startEpochNanos = Clock.getDefault().now();
         long originNanos = startEpochNanos - System.nanoTime();
-        Span span =
-                tracer.spanBuilder(name)
-                        .setParent(caller)
-                        .setSpanKind(SpanKind.SERVER)
-                        .setStartTimestamp(startEpochNanos, TimeUnit.NANOSECONDS)
-                        .startSpan();
+        var builder = tracer.spanBuilder(name).setParent(caller).setSpanKind(SpanKind.SERVER);
+        Span span = builder.setStartTimestamp(startEpochNanos, TimeUnit.NANOSECONDS).startSpan();
         if (!span.isRecording()) {
             return null;
         }

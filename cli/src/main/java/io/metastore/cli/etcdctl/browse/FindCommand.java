@@ -142,10 +142,8 @@ public final class FindCommand {
     /** Says what the answer lacks, and returns the exit code. */
     private int report() {
         note("skipped", omissions.encrypted(), "that Kubernetes has encrypted");
-        note(
-                "skipped",
-                omissions.unreadable() - omissions.tooLarge(),
-                "in neither JSON nor a known format of Kubernetes");
+        long unknown = omissions.unreadable() - omissions.tooLarge();
+        note("skipped", unknown, "in neither JSON nor a known format of Kubernetes");
         note(
                 "skipped",
                 omissions.tooLarge(),
@@ -195,12 +193,8 @@ public final class FindCommand {
         while (true) {
             String way = page.getIndex().isEmpty() ? page.getScanReason() : page.getIndex();
             if (!way.isEmpty() && told.add(way)) {
-                String note =
-                        (page.getIndex().isEmpty()
-                                        ? "reading all keys, because "
-                                        : "using the index ")
-                                + way;
-                call.note(note);
+                boolean scans = page.getIndex().isEmpty();
+                call.note((scans ? "reading all keys, because " : "using the index ") + way);
             }
             page.getHitsList().forEach(hit -> hits.add(hit.getKv(), hit.getFields()));
             var omitted =

@@ -43,12 +43,10 @@ public final class IndexCommands {
     private IndexCommands() {}
 
     public static Command command() {
+        Flag field = Flag.text("field", "", "The path of the field, as in find --where.");
         Command add =
                 Command.of("add", "<name>", "Adds an index of one field.", IndexCommands::add)
-                        .with(
-                                Flag.text("prefix", "", "Only index keys with this prefix."),
-                                Flag.text(
-                                        "field", "", "The path of the field, as in find --where."))
+                        .with(Flag.text("prefix", "", "Only index keys with this prefix."), field)
                         .examples(
                                 "index add by-node --prefix /registry/pods/ --field spec.nodeName",
                                 "# For find -l app=web:",
@@ -103,13 +101,9 @@ public final class IndexCommands {
 
     private static int list(Invocation call) {
         call.refuseWords("index list takes no arguments");
-        call.print(
-                new Listed(
-                        send(
-                                call,
-                                admin ->
-                                        admin.listIndexes(
-                                                ListIndexesRequest.getDefaultInstance()))));
+        ListIndexesResponse response =
+                send(call, admin -> admin.listIndexes(ListIndexesRequest.getDefaultInstance()));
+        call.print(new Listed(response));
         return ExitCodes.OK;
     }
 

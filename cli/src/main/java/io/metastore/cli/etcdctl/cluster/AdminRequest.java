@@ -70,10 +70,8 @@ public final class AdminRequest<T> {
     private List<String> candidates() {
         List<String> given = call.endpoints();
         boolean tls = given.stream().allMatch(AdminRequest::usesTls);
-        return Stream.concat(given.stream(), call.allEndpoints().stream())
-                .filter(endpoint -> !tls || usesTls(endpoint))
-                .distinct()
-                .toList();
+        Stream<String> all = Stream.concat(given.stream(), call.allEndpoints().stream());
+        return all.filter(endpoint -> !tls || usesTls(endpoint)).distinct().toList();
     }
 
     private static boolean usesTls(String endpoint) {

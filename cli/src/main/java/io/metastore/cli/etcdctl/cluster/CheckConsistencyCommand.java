@@ -127,13 +127,11 @@ The exit code is 1 after a fault, and also if a member could not be checked. The
                     members.add(new CheckedMember(endpoint, client, range, seen, start));
                 }
             } catch (StatusRuntimeException | CommandFailure e) {
-                gaps.add(
-                        "%s cannot be used: %s"
-                                .formatted(
-                                        endpoint,
-                                        e instanceof StatusRuntimeException refusal
-                                                ? RpcErrors.message(refusal)
-                                                : e.getMessage()));
+                String why =
+                        e instanceof StatusRuntimeException refusal
+                                ? RpcErrors.message(refusal)
+                                : e.getMessage();
+                gaps.add("%s cannot be used: %s".formatted(endpoint, why));
             }
         }
         if (members.isEmpty()) {

@@ -98,12 +98,8 @@ final class CheckedMember {
     /** One that finds nothing is a read. */
     private void delete(String key) {
         long floor = seen.highest();
-        var response =
-                client.stub(KVGrpc::newBlockingStub)
-                        .deleteRange(
-                                DeleteRangeRequest.newBuilder()
-                                        .setKey(ByteString.copyFromUtf8(key))
-                                        .build());
+        var request = DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
+        var response = client.stub(KVGrpc::newBlockingStub).deleteRange(request);
         seen.add(
                 new Request(
                         name,
@@ -130,11 +126,8 @@ final class CheckedMember {
 
     /** Watches until the thread is interrupted, or the member cancels the watcher. */
     void watch() {
-        var watcher =
-                WatchCreateRequest.newBuilder()
-                        .setKey(range.key())
-                        .setRangeEnd(range.end())
-                        .setStartRevision(watchedUpTo + 1);
+        var watcher = WatchCreateRequest.newBuilder().setKey(range.key());
+        watcher.setRangeEnd(range.end()).setStartRevision(watchedUpTo + 1);
         WatchStream.follow(
                 () -> client,
                 watcher.build(),

@@ -75,10 +75,8 @@ final class EndpointTool {
                 (endpoint, channel) -> {
                     var status =
                             maintenance(call, channel).status(StatusRequest.getDefaultInstance());
-                    return new Status(
-                            new Report<>(endpoint, status),
-                            version(call, channel),
-                            mode(call, channel));
+                    var report = new Report<>(endpoint, status);
+                    return new Status(report, version(call, channel), mode(call, channel));
                 });
     }
 
@@ -169,11 +167,9 @@ final class EndpointTool {
         if (mode.isEmpty()) {
             EndpointHealthCommand.probe(call.limited(KVGrpc.newBlockingStub(channel)));
         } else {
+            var request = MemberListRequest.newBuilder().setLinearizable(true).build();
             // It reads no keys linearizably, but this needs its majority just as well.
-            var unused =
-                    call.limited(ClusterGrpc.newBlockingStub(channel))
-                            .memberList(
-                                    MemberListRequest.newBuilder().setLinearizable(true).build());
+            var unused = call.limited(ClusterGrpc.newBlockingStub(channel)).memberList(request);
         }
         long nanos = call.context().nanoTime().getAsLong() - start;
         var alarms = new LinkedHashSet<>(EndpointHealthCommand.alarms(maintenance(call, channel)));

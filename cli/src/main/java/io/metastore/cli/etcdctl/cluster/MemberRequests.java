@@ -64,12 +64,8 @@ record MemberRequests(ClusterBlockingStub stub, boolean likeEtcdctl) {
     }
 
     MembersAnswer update(long id, List<String> peerUrls) {
-        var response =
-                stub.memberUpdate(
-                        MemberUpdateRequest.newBuilder()
-                                .setID(id)
-                                .addAllPeerURLs(peerUrls)
-                                .build());
+        var request = MemberUpdateRequest.newBuilder().setID(id).addAllPeerURLs(peerUrls).build();
+        var response = stub.memberUpdate(request);
         String text = changed(id, "updated in", response.getHeader());
         return new MembersAnswer(response, response.getHeader(), response.getMembersList(), text);
     }

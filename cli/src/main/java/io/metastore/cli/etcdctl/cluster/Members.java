@@ -26,10 +26,8 @@ record Members(List<String> endpoints, boolean complete) {
 
     /** The endpoints that the user has named, at least one. */
     static List<String> given(Invocation call) {
-        List<String> endpoints =
-                Stream.of(call.arguments().text("endpoints").split(","))
-                        .filter(endpoint -> !endpoint.isBlank())
-                        .toList();
+        String[] given = call.arguments().text("endpoints").split(",");
+        List<String> endpoints = Stream.of(given).filter(endpoint -> !endpoint.isBlank()).toList();
         if (endpoints.isEmpty()) {
             throw new CommandFailure(
                     ExitCodes.BAD_CONNECTION, "etcdclient: no available endpoints");
@@ -47,17 +45,11 @@ record Members(List<String> endpoints, boolean complete) {
         if (!isCluster(call)) {
             return chosen(call);
         }
-        long leader =
-                call.client()
-                        .stub(MaintenanceGrpc::newBlockingStub)
-                        .status(StatusRequest.getDefaultInstance())
-                        .getLeader();
+        var stub = call.client().stub(MaintenanceGrpc::newBlockingStub);
+        long leader = stub.status(StatusRequest.getDefaultInstance()).getLeader();
+        Comparator<Member> leaderLast = Comparator.comparing(member -> member.getID() == leader);
         // False comes before true.
-        return of(
-                call,
-                list(call).stream()
-                        .sorted(Comparator.comparing(member -> member.getID() == leader))
-                        .toList());
+        return of(call, list(call).stream().sorted(leaderLast).toList());
     }
 
     /** The exit code of a command whose requests have ended with this one. */

@@ -71,11 +71,9 @@ final class Observations {
                     "wrong watch: %s has sent revision %d after %d"
                             .formatted(member, revision, history.lastKey()));
         }
-        history.put(
-                revision,
-                new Change(
-                        event.getKv().getKey().toStringUtf8(),
-                        event.getKv().getValue().toStringUtf8()));
+        String key = event.getKv().getKey().toStringUtf8();
+        String value = event.getKv().getValue().toStringUtf8();
+        history.put(revision, new Change(key, value));
     }
 
     synchronized long count(boolean writes) {

@@ -66,15 +66,14 @@ public final class SettingsCommands {
     }
 
     public static Command logLevel() {
+        Flag duration = Flag.duration("for", "10m", "How long the level lasts, at most 24h.");
         return Command.of(
                         "log-level",
                         "[level]",
                         "Shows the log level of members, or changes it for some time.",
                         SettingsCommands::changeLevel)
                 .explained(LEVEL)
-                .with(
-                        Members.CLUSTER,
-                        Flag.duration("for", "10m", "How long the level lasts, at most 24h."))
+                .with(Members.CLUSTER, duration)
                 .examples("log-level --cluster", "log-level debug --for 10m", "log-level info");
     }
 
@@ -113,11 +112,9 @@ public final class SettingsCommands {
         if (level.isEmpty() && call.arguments().isGiven("for")) {
             throw CommandFailure.arguments("--for needs a level, as in: log-level debug --for 10m");
         }
+        long millis = call.arguments().duration("for").toMillis();
         var request =
-                LogLevelRequest.newBuilder()
-                        .setLogLevel(level)
-                        .setDurationMillis(call.arguments().duration("for").toMillis())
-                        .build();
+                LogLevelRequest.newBuilder().setLogLevel(level).setDurationMillis(millis).build();
         return atEach(
                 call,
                 (endpoint, member) -> SettingsAnswer.report(endpoint, member.logLevel(request)));

@@ -33,10 +33,8 @@ final class PastRevision {
             throw new CommandFailure(ExitCodes.INTERRUPTED, TimeFlags.unknown(time, found));
         }
         if (found.getRevision() == 0) {
-            found =
-                    found.toBuilder()
-                            .setRevision(remembered(call, TimeFlags.unknown(time, found)))
-                            .build();
+            long revision = remembered(call, TimeFlags.unknown(time, found));
+            found = found.toBuilder().setRevision(revision).build();
         }
         return TimeFlags.chosen(call, time, found);
     }

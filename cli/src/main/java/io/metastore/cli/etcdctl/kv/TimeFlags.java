@@ -7,6 +7,7 @@ import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.RevisionAtRequest;
 import io.metastore.api.admin.RevisionAtResponse;
 import io.metastore.api.admin.RevisionTimesRequest;
+import io.metastore.api.admin.RevisionTimesResponse;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
@@ -92,10 +93,8 @@ public final class TimeFlags {
 
     /** Asks for the revision at the end of a second. */
     public static RevisionAtResponse ask(Invocation call, Instant time, boolean serializable) {
-        var request =
-                RevisionAtRequest.newBuilder()
-                        .setUnixSeconds(time.getEpochSecond())
-                        .setSerializable(serializable);
+        var request = RevisionAtRequest.newBuilder().setUnixSeconds(time.getEpochSecond());
+        request.setSerializable(serializable);
         try {
             return call.client().stub(AdminGrpc::newBlockingStub).revisionAt(request.build());
         } catch (StatusRuntimeException failure) {
@@ -127,11 +126,9 @@ public final class TimeFlags {
         try {
             for (List<Long> some : Lists.partition(revisions, REVISIONS_MAX)) {
                 var request = RevisionTimesRequest.newBuilder().addAllRevisions(some).build();
-                seconds.addAll(
-                        call.client()
-                                .stub(AdminGrpc::newBlockingStub)
-                                .revisionTimes(request)
-                                .getUnixSecondsList());
+                RevisionTimesResponse response =
+                        call.client().stub(AdminGrpc::newBlockingStub).revisionTimes(request);
+                seconds.addAll(response.getUnixSecondsList());
             }
             return Optional.of(seconds);
         } catch (StatusRuntimeException failure) {

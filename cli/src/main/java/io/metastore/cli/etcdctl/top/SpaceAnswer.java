@@ -28,13 +28,8 @@ record SpaceAnswer(SpaceResponse message) implements Answer {
     @Override
     public List<List<String>> table() {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(
-                List.of(
-                        "KEYS",
-                        "LIVE",
-                        "VERSIONS",
-                        "HISTORY",
-                        message.getCut() ? "PREFIX" + Cells.MORE : "PREFIX"));
+        String heading = message.getCut() ? "PREFIX" + Cells.MORE : "PREFIX";
+        rows.add(List.of("KEYS", "LIVE", "VERSIONS", "HISTORY", heading));
         for (PrefixSpace row : message.getPrefixesList()) {
             rows.add(row(row.getSpace(), Cells.prefix(row.getPrefix())));
         }

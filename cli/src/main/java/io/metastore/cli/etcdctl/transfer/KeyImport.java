@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Writes the keys of an export in their order, and tells how far it has come. Reads far ahead, so
@@ -131,21 +132,16 @@ final class KeyImport {
         var put = PutRequest.newBuilder().setKey(entry.key()).setValue(entry.value());
         var one = TxnRequest.newBuilder().addSuccess(RequestOp.newBuilder().setRequestPut(put));
         if (!overwrite) {
-            one.addCompare(
-                    Compare.newBuilder()
-                            .setKey(entry.key())
-                            .setTarget(CompareTarget.CREATE)
-                            .setCreateRevision(0));
+            var absent = Compare.newBuilder().setKey(entry.key());
+            one.addCompare(absent.setTarget(CompareTarget.CREATE).setCreateRevision(0));
         }
         return RequestOp.newBuilder().setRequestTxn(one).build();
     }
 
     private void count(List<Entry> batch, TxnResponse response) {
-        long succeeded =
-                response.getResponsesList().stream()
-                        .map(ResponseOp::getResponseTxn)
-                        .filter(TxnResponse::getSucceeded)
-                        .count();
+        Stream<TxnResponse> results =
+                response.getResponsesList().stream().map(ResponseOp::getResponseTxn);
+        long succeeded = results.filter(TxnResponse::getSucceeded).count();
         written += succeeded;
         existing += batch.size() - succeeded;
         lastImported = ", up to " + place(batch.get(batch.size() - 1));

@@ -74,12 +74,9 @@ public final class BackupVerifier {
         }
         // The specified image may have been rejected.
         Images accepted = images.pinnedTo(before.map(ClusterStatus::image).orElse(null));
+        CronSchedule schedule = CronSchedule.parse(spec.get().scheduleOrDefault());
         return Optional.of(
-                keep(
-                        cluster,
-                        backup.orElseThrow(),
-                        VerifyJobs.job(cluster, accepted),
-                        CronSchedule.parse(spec.get().scheduleOrDefault())));
+                keep(cluster, backup.orElseThrow(), VerifyJobs.job(cluster, accepted), schedule));
     }
 
     private Verdict keep(

@@ -172,10 +172,8 @@ public class CertificateKeeper {
             MetaStoreCluster standIn, Authority authority, Names cluster, TenantAddress address) {
         String name = Names.of(standIn).rootSecret();
         Secret present = secret(standIn, name);
-        Issued issued =
-                present == null || authority.isOutdated(issued(present), List.of())
-                        ? authority.issue("root", List.of())
-                        : issued(present);
+        boolean due = present == null || authority.isOutdated(issued(present), List.of());
+        Issued issued = due ? authority.issue("root", List.of()) : issued(present);
         String trusted =
                 authority.own().certificate()
                         + TlsSecrets.text(root(cluster), TlsSecrets.AUTHORITY);

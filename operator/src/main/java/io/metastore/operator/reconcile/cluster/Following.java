@@ -26,16 +26,14 @@ final class Following {
             return ofPrimary(report);
         }
         if (cluster.getSpec().standby() == null) {
+            boolean yielded = report.stage() == ModeReport.Stage.Yielded;
             return Finding.fails(
                     CONDITION,
                     "NoFollower",
                     ("the cluster is a standby and rejects writes, but the operator runs no follower. Set spec.standby.from"
                                     + " to follow the primary%s, and then spec.standby.promote if it is to take writes")
                             // After a switch, this is an address in the primary's own network.
-                            .formatted(
-                                    report.stage() == ModeReport.Stage.Yielded
-                                            ? ""
-                                            : " (" + report.primary() + ")"));
+                            .formatted(yielded ? "" : " (" + report.primary() + ")"));
         }
         if (!report.obstacle().isEmpty()) {
             return Finding.fails(CONDITION, "FollowerGaveUp", report.obstacle());

@@ -64,11 +64,8 @@ final class ImageGate {
                 fleet.filter(pods -> MemberPods.image(pods.getSpec()).equals(present))
                         .map(pods -> Observations.template(pods.getMetadata()))
                         .orElseGet(() -> MemberPods.templateId(cluster, images.pinnedTo(present)));
-        return new ImageChoice(
-                present,
-                held,
-                verdict(job, wanted, level),
-                job.isEmpty() ? Optional.of(check) : Optional.empty());
+        Optional<Job> toCreate = job.isEmpty() ? Optional.of(check) : Optional.empty();
+        return new ImageChoice(present, held, verdict(job, wanted, level), toCreate);
     }
 
     /** An image that was accepted at a lower level proves nothing. */
@@ -93,10 +90,8 @@ final class ImageGate {
 
     private ImageVerdict verdict(Optional<Job> job, String image, int level) {
         if (job.map(JobState::of).filter(JobState.FAILED::equals).isEmpty()) {
-            String obstacle =
-                    job.flatMap(troubles::obstacle)
-                            .map(cause -> "; the job cannot start: " + cause)
-                            .orElse("");
+            Optional<String> cause = job.flatMap(troubles::obstacle);
+            String obstacle = cause.map(text -> "; the job cannot start: " + text).orElse("");
             return new ImageVerdict(
                     Stage.Checking,
                     "checking whether image %s can run at level %d%s"
@@ -104,15 +99,12 @@ final class ImageGate {
         }
         String words = troubles.lastWords(job.get());
         boolean withoutLevels = words.contains("unknown flag") && words.contains(ImageChecks.FLAG);
+        String why = withoutLevels ? "its program runs only at level 0" : words;
         return new ImageVerdict(
                 Stage.Rejected,
                 ("image %s is rejected for this cluster of level %d: %s. The members keep their"
                                 + " image and settings. Specify another image, or delete job %s to"
                                 + " check again")
-                        .formatted(
-                                image,
-                                level,
-                                withoutLevels ? "its program runs only at level 0" : words,
-                                job.get().getMetadata().getName()));
+                        .formatted(image, level, why, job.get().getMetadata().getName()));
     }
 }

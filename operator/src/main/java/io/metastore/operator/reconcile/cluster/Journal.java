@@ -48,16 +48,14 @@ public class Journal {
     /** A member with another ID than its volume has replaced itself, maybe long ago. */
     private void recordRepair(MetaStoreCluster cluster, Step step) {
         if (step instanceof Step.MarkVolume mark && mark.volume().memberId().isPresent()) {
-            events.tell(
-                    cluster,
-                    "MemberRepaired",
+            String text =
                     ("member %x has replaced member %x in pod %d. The damaged data is in data/member/corrupt-*"
                                     + " on its volume; find the cause, and then delete it")
                             .formatted(
                                     mark.memberId(),
                                     mark.volume().memberId().getAsLong(),
-                                    mark.volume().ordinal()),
-                    true);
+                                    mark.volume().ordinal());
+            events.tell(cluster, "MemberRepaired", text, true);
         }
     }
 

@@ -34,12 +34,9 @@ public record Levels(int level, int target, Optional<Instant> since) {
                         .mapToInt(MemberLevels::highest)
                         .max()
                         .orElse(Integer.MAX_VALUE);
-        return Stream.concat(
-                        before
-                                .map(ClusterStatus::level)
-                                .filter(level -> level <= possible)
-                                .stream(),
-                        told(reports).stream().map(MemberLevels::applied))
+        Stream<Integer> recorded =
+                before.map(ClusterStatus::level).filter(level -> level <= possible).stream();
+        return Stream.concat(recorded, told(reports).stream().map(MemberLevels::applied))
                 .max(Integer::compare);
     }
 

@@ -114,12 +114,10 @@ public class PodSettings {
             }
             throw e;
         }
-        events.tell(
-                cluster,
-                "SettingsChanged",
+        String text =
                 "change the settings of pod %s without a restart"
-                        .formatted(pod.getMetadata().getName()),
-                false);
+                        .formatted(pod.getMetadata().getName());
+        events.tell(cluster, "SettingsChanged", text, false);
         return true;
     }
 
@@ -160,9 +158,7 @@ public class PodSettings {
         annotations.put(
                 MemberProperties.OVERRIDES_ANNOTATION, JSON.valueToTree(overrides).toString());
         var metadata = Map.of("uid", pod.getMetadata().getUid(), "annotations", annotations);
-        client.resource(pod)
-                .patch(
-                        PatchContext.of(PatchType.JSON_MERGE),
-                        JSON.valueToTree(Map.of("metadata", metadata)).toString());
+        String patch = JSON.valueToTree(Map.of("metadata", metadata)).toString();
+        client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
     }
 }

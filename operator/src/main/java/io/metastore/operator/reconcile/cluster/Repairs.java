@@ -26,11 +26,10 @@ final class Repairs {
             return Finding.lacks(CONDITION, "NoQuorum", "nothing is repaired without a majority");
         }
         if (!leader.get().duties().canRepair()) {
-            return Finding.lacks(
-                    CONDITION,
-                    "LevelTooLow",
+            String text =
                     "repairs need a higher level: specify a newer image and finish the upgrade"
-                            + byHand);
+                            + byHand;
+            return Finding.lacks(CONDITION, "LevelTooLow", text);
         }
         String obstacle = leader.get().duties().repairObstacle();
         if (!obstacle.isEmpty()) {

@@ -52,12 +52,10 @@ public record Separation(String status, String reason, String message) {
         }
         List<String> secrets = unnamed.get();
         if (!secrets.isEmpty()) {
-            return Optional.of(
-                    new Separation(
-                            "Unknown",
-                            "AwaitingCertificates",
-                            "%s; waiting for cert-manager to renew %s"
-                                    .formatted(OPEN, String.join(", ", secrets))));
+            String text =
+                    "%s; waiting for cert-manager to renew %s"
+                            .formatted(OPEN, String.join(", ", secrets));
+            return Optional.of(new Separation("Unknown", "AwaitingCertificates", text));
         }
         return Optional.of(tls.clients() == ClientScope.Cluster ? DONE : afterGrace(cluster, now));
     }

@@ -77,18 +77,7 @@ public class SiteKeeper {
             return new SiteState(Optional.empty(), tenants, List.of());
         }
         Finding following =
-                report.map(
-                                known ->
-                                        Following.of(
-                                                cluster,
-                                                known,
-                                                () ->
-                                                        AgentObserver.pods(
-                                                                        client,
-                                                                        cluster,
-                                                                        Standbys.selector(cluster))
-                                                                .findFirst()
-                                                                .flatMap(troubles::of)))
+                report.map(known -> Following.of(cluster, known, () -> followerTrouble(cluster)))
                         .orElse(
                                 Finding.unknown(
                                         Following.CONDITION,
@@ -108,17 +97,21 @@ public class SiteKeeper {
         return progress.finding().map(state::with).orElse(state);
     }
 
+    private Optional<String> followerTrouble(MetaStoreCluster cluster) {
+        return AgentObserver.pods(client, cluster, Standbys.selector(cluster))
+                .findFirst()
+                .flatMap(troubles::of);
+    }
+
     private Promotions.Progress promote(
             MetaStoreCluster cluster, Optional<ModeReport> report, int standbys) {
         try {
             return promotions.advance(cluster, report, standbys);
         } catch (KubernetesClientException e) {
+            String text = "the last attempt failed and will be retried: " + e.getMessage();
             return new Promotions.Progress(
                     Promotions.handled(cluster),
-                    Finding.unknown(
-                            Promotions.CONDITION,
-                            "JobRejected",
-                            "the last attempt failed and will be retried: " + e.getMessage()));
+                    Finding.unknown(Promotions.CONDITION, "JobRejected", text));
         }
     }
 }

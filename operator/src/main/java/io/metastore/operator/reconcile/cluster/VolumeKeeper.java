@@ -74,9 +74,7 @@ public class VolumeKeeper {
         }
         // With the UID, the patch fails for a newer claim of the same name.
         var metadata = Map.of("uid", claim.getMetadata().getUid(), "ownerReferences", wanted);
-        client.resource(claim)
-                .patch(
-                        MERGE,
-                        client.getKubernetesSerialization().asJson(Map.of("metadata", metadata)));
+        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
+        client.resource(claim).patch(MERGE, patch);
     }
 }

@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Runs the clusters of a pool. It deletes a cluster only after that has said that it has no
@@ -184,11 +185,9 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
     }
 
     private List<MetaStoreCluster> clusters(MetaStorePool pool) {
-        return places
-                .clustersOf(pool.getMetadata().getNamespace(), pool.getMetadata().getName())
-                .stream()
-                .filter(cluster -> !cluster.isMarkedForDeletion())
-                .toList();
+        List<MetaStoreCluster> all =
+                places.clustersOf(pool.getMetadata().getNamespace(), pool.getMetadata().getName());
+        return all.stream().filter(cluster -> !cluster.isMarkedForDeletion()).toList();
     }
 
     private void apply(MetaStorePool pool, String name) {
@@ -266,11 +265,8 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
                     "the cluster %s stays, because it does not respond and may have tenants; repair it, or delete it yourself"
                             .formatted(name));
         }
-        List<String> tenants =
-                TenantFacts.residents(listing.get()).stream()
-                        .map(TenantInfo::getName)
-                        .limit(NAMES_MAX)
-                        .toList();
+        Stream<TenantInfo> residents = TenantFacts.residents(listing.get()).stream();
+        List<String> tenants = residents.map(TenantInfo::getName).limit(NAMES_MAX).toList();
         if (!tenants.isEmpty()) {
             throw new TenantObstacle(
                     "HasTenants",

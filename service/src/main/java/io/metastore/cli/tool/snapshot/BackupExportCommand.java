@@ -74,9 +74,10 @@ public final class BackupExportCommand {
         if (context.console().out().checkError()) {
             throw new ToolFailure("cannot write to standard output");
         }
+        String plural = count == 1 ? "" : "s";
         context.console()
                 .err()
-                .printf("%d key%s of revision %d%n", count, count == 1 ? "" : "s", revision)
+                .printf("%d key%s of revision %d%n", count, plural, revision)
                 .flush();
         return ExitCode.OK;
     }

@@ -117,13 +117,8 @@ public final class BackupListCommand {
                         (follows
                                 ? next.getFirstMark().getRevision()
                                 : next.getBase().getRevision());
-                span =
-                        new Span(
-                                next,
-                                next,
-                                first,
-                                new HashSet<>(),
-                                before == null ? "" : gap(before, next));
+                String gap = before == null ? "" : gap(before, next);
+                span = new Span(next, next, first, new HashSet<>(), gap);
             }
             span.bases().add(next.getBase());
             spans.add(span);

@@ -75,10 +75,8 @@ public final class BackupRunCommand {
         var connection = ConnectionOptions.of(flags);
         var options = new LocationOptions(flags);
         var running = new AgentOptions(flags);
-        boolean all =
-                flags.isGiven("all-tenants")
-                        ? flags.isOn("all-tenants")
-                        : connection.tenant().isEmpty();
+        boolean given = flags.isGiven("all-tenants");
+        boolean all = given ? flags.isOn("all-tenants") : connection.tenant().isEmpty();
         if (all && !connection.tenant().isEmpty()) {
             throw new ToolUsageException("use either --tenant or --all-tenants");
         }

@@ -69,6 +69,10 @@ public final class BackupVerifyCommand {
     }
 
     public static Command command() {
+        Flag maxAge =
+                Flag.text(
+                        "max-age",
+                        "Fail if the newest point is older than this, as it is when the agent has died.");
         return Command.of(
                         "verify",
                         "<location>",
@@ -77,13 +81,7 @@ public final class BackupVerifyCommand {
                 .explained(
                         "It loads each base, replays the changes after it, and compares all keys with the next base. Without --tenant, it does so for each tenant, also for removed ones. The exit code is 1 if something is wrong. "
                                 + LocationOptions.DESCRIPTION)
-                .with(
-                        Flag.text(
-                                "max-age",
-                                "Fail if the newest point is older than this, as it is when the agent has died."),
-                        BackupFlags.WORK_DIR,
-                        ToolContext.PROGRESS,
-                        Form.FLAG)
+                .with(maxAge, BackupFlags.WORK_DIR, ToolContext.PROGRESS, Form.FLAG)
                 .with(BackupFlags.LOCATION)
                 .with(BackupFlags.TENANT);
     }
@@ -122,17 +120,15 @@ public final class BackupVerifyCommand {
             table.row(fields.values().toArray());
         }
         summary.put("bases", bases);
-        context.console()
-                .print(
-                        switch (form) {
-                            case simple ->
-                                    (age.isEmpty() ? "" : "The " + age + ".\n")
-                                            + (problems.isEmpty()
-                                                    ? "The backup can be restored.\n"
-                                                    : "");
-                            case table -> table.toString();
-                            case json -> JsonText.line(summary);
-                        });
+        String report =
+                switch (form) {
+                    case simple ->
+                            (age.isEmpty() ? "" : "The " + age + ".\n")
+                                    + (problems.isEmpty() ? "The backup can be restored.\n" : "");
+                    case table -> table.toString();
+                    case json -> JsonText.line(summary);
+                };
+        context.console().print(report);
         problems.forEach(context.console()::error);
         return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }
@@ -213,11 +209,8 @@ public final class BackupVerifyCommand {
         Duration allowed = flags.isGiven("max-age") ? FlagDuration.of(flags, "max-age") : null;
         if (!catalog.chapters().isEmpty()) {
             SegmentHeader last = catalog.chapters().get(catalog.chapters().size() - 1);
-            newest =
-                    RestorePoint.secondBefore(
-                            Math.max(
-                                    last.getLastMark().getTimeMillis(),
-                                    Rolls.idleUntil(last, roll)));
+            long markMillis = last.getLastMark().getTimeMillis();
+            newest = RestorePoint.secondBefore(Math.max(markMillis, Rolls.idleUntil(last, roll)));
             ageSeconds = Duration.between(newest, Instant.now()).toSeconds();
         }
         try (WorkDirectory room = WorkOption.open(flags);
@@ -251,16 +244,14 @@ public final class BackupVerifyCommand {
     private void add(Verification.Result result) {
         results.add(result);
         if (form == Form.simple && result.problem().isEmpty()) {
-            context.console()
-                    .print(
-                            "%sbase at revision %d%s: replayed to revision %d\n"
-                                    .formatted(
-                                            label,
-                                            result.base().getRevision(),
-                                            result.compared()
-                                                    ? ", equal to the replay before it"
-                                                    : "",
-                                            result.lastRevision()));
+            String text =
+                    "%sbase at revision %d%s: replayed to revision %d\n"
+                            .formatted(
+                                    label,
+                                    result.base().getRevision(),
+                                    result.compared() ? ", equal to the replay before it" : "",
+                                    result.lastRevision());
+            context.console().print(text);
         }
     }
 }

@@ -72,13 +72,10 @@ final class ContinuousRestore {
                                     .formatted(highest));
         }
         try (var shown = new ReplayProgress(context)) {
+            RestoredDirectory.Source source =
+                    room -> (engine, options) -> all.load(engine, options, room, shown.watchers());
             RestoredState restored =
-                    fresh.create(
-                            room ->
-                                    (engine, options) ->
-                                            all.load(engine, options, room, shown.watchers()),
-                            new RestoreOptions(false, bump),
-                            disableAuth);
+                    fresh.create(source, new RestoreOptions(false, bump), disableAuth);
             shown.clear();
             all.warnings().forEach(lack -> wanted.warn(lack, context.console()));
             return restored;
@@ -118,14 +115,10 @@ final class ContinuousRestore {
      * @param others the names of the other members
      */
     String notes(String others) {
+        String raised = bump == 0 ? "" : " The revision was raised, so that watchers start over.";
         String notes =
                 "The keys are those of revision %d of timeline %d.%s%n"
-                                .formatted(
-                                        revision,
-                                        timeline,
-                                        bump == 0
-                                                ? ""
-                                                : " The revision was raised, so that watchers start over.")
+                                .formatted(revision, timeline, raised)
                         + (exactUsers
                                 ? "Users, roles and passwords are those of that moment, too.\n"
                                 : "");

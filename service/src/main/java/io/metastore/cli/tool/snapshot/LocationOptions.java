@@ -72,11 +72,8 @@ public final class LocationOptions {
                     "--s3-endpoint %s: expected a URL such as https://s3.example.com"
                             .formatted(endpoint));
         }
-        return ObjectStore.open(
-                new StoreSettings(
-                        endpoint,
-                        flags.orNull("s3-region"),
-                        flags.orNull("s3-force-path-style", GoBoolean::parse)));
+        Boolean pathStyle = flags.orNull("s3-force-path-style", GoBoolean::parse);
+        return ObjectStore.open(new StoreSettings(endpoint, flags.orNull("s3-region"), pathStyle));
     }
 
     boolean hasKey() {

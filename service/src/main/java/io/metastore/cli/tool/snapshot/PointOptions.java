@@ -145,12 +145,9 @@ final class PointOptions {
     /** Options for the same point that do not depend on the clock, the zone or later timelines. */
     String fixed(RestorePoint point) {
         Instant instant = areFixed() ? instant() : null;
-        return "--timeline %d %s"
-                .formatted(
-                        point.chapter().getTimeline(),
-                        instant == null
-                                ? "--to-revision " + point.revision()
-                                : "--to-time " + instant);
+        String target =
+                instant == null ? "--to-revision " + point.revision() : "--to-time " + instant;
+        return "--timeline %d %s".formatted(point.chapter().getTimeline(), target);
     }
 
     private @Nullable Point named() {

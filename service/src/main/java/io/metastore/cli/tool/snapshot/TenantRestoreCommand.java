@@ -30,10 +30,12 @@ import io.metastore.cli.tool.agent.Members;
 import io.metastore.cli.tool.connection.TenantCalls;
 import io.metastore.cli.tool.tenant.TenantCommands;
 import io.metastore.cli.tool.tenant.TenantText;
+import io.metastore.continuous.BackupKey;
 import io.metastore.continuous.Catalog;
 import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.Rolls;
+import io.metastore.continuous.Shelf;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.Site;
 import io.metastore.copy.follower.FirstCopy;
@@ -85,6 +87,10 @@ public final class TenantRestoreCommand {
     }
 
     public static Command command() {
+        Flag from =
+                Flag.text(
+                        "from-tenant",
+                        "Take this tenant of a cluster's backup instead, or default.");
         return Command.of(
                         "restore",
                         "<name> <source>",
@@ -98,13 +104,7 @@ public final class TenantRestoreCommand {
 
                         The tenant serves its old data until the last step. Then its clients connect again and find a much higher revision, \
                         so that watchers start over. Until then, the cluster needs room for both. It asks first, unless the tenant is empty.""")
-                .with(
-                        Flag.text(
-                                "from-tenant",
-                                "Take this tenant of a cluster's backup instead, or default."),
-                        TenantCommands.YES,
-                        BackupFlags.WORK_DIR,
-                        ToolContext.PROGRESS)
+                .with(from, TenantCommands.YES, BackupFlags.WORK_DIR, ToolContext.PROGRESS)
                 .with(PointOptions.FLAGS)
                 .with(BackupFlags.LOCATION)
                 .examples(
@@ -181,13 +181,9 @@ public final class TenantRestoreCommand {
                         : TenantSettings.newBuilder().setLimits(settings.getLimits());
         // The quota was granted before.
         var request =
-                AddTenantRequest.newBuilder()
-                        .setName(name)
-                        .setSettings(given.setCopied(true))
-                        .setAwaitsData(true)
-                        .setOvercommit(true)
-                        .build();
-        TenantResponse added = TenantCommands.send(call, tenants -> tenants.addTenant(request));
+                AddTenantRequest.newBuilder().setName(name).setSettings(given.setCopied(true));
+        request.setAwaitsData(true).setOvercommit(true);
+        var added = TenantCommands.send(call, tenants -> tenants.addTenant(request.build()));
         if (!settings.hasLimits()) {
             call.console()
                     .error(
@@ -225,31 +221,27 @@ public final class TenantRestoreCommand {
     }
 
     private BaseSteps replayed(Path room) {
-        return location.use(
-                place,
-                (shelf, key) -> {
-                    Catalog catalog = Catalog.read(location.open(shelf, key));
-                    RestorePoint found = point.find(catalog, call.console());
-                    refuseDefault(
-                            own ->
-                                    own.getClusterId()
-                                            == found.chapter().getPosition().getClusterId());
-                    refuseEmpty(found);
-                    TenantRoll roll =
-                            existing == null && catalog.location().isOfTenant()
-                                    ? Rolls.at(catalog, found, point.chosen())
-                                    : null;
-                    if (roll != null) {
-                        settings = roll.getTenants(0).getSettings();
-                    }
-                    found.lackOfUsers().ifPresent(lack -> point.warn(lack, call.console()));
-                    Path file = room.resolve("restored.db");
-                    try (var shown = new ReplayProgress(call.context())) {
-                        new Replay(catalog, found, room.resolve("replay"), shown.watchers())
-                                .writeTo(file);
-                    }
-                    return new BaseSteps(file);
-                });
+        return location.use(place, (shelf, key) -> replayed(shelf, key, room));
+    }
+
+    private BaseSteps replayed(Shelf shelf, @Nullable BackupKey key, Path room) throws IOException {
+        Catalog catalog = Catalog.read(location.open(shelf, key));
+        RestorePoint found = point.find(catalog, call.console());
+        refuseDefault(own -> own.getClusterId() == found.chapter().getPosition().getClusterId());
+        refuseEmpty(found);
+        TenantRoll roll =
+                existing == null && catalog.location().isOfTenant()
+                        ? Rolls.at(catalog, found, point.chosen())
+                        : null;
+        if (roll != null) {
+            settings = roll.getTenants(0).getSettings();
+        }
+        found.lackOfUsers().ifPresent(lack -> point.warn(lack, call.console()));
+        Path file = room.resolve("restored.db");
+        try (var shown = new ReplayProgress(call.context())) {
+            new Replay(catalog, found, room.resolve("replay"), shown.watchers()).writeTo(file);
+        }
+        return new BaseSteps(file);
     }
 
     /**
@@ -337,15 +329,10 @@ public final class TenantRestoreCommand {
                     failure);
         }
         if (now.getTenant().getClusterId() != copy.getClusterId()) {
+            String state =
+                    now.getTenant().getAwaitsData() ? "still awaits its data" : "is unchanged";
             throw new ToolFailure(
-                    "%s. The tenant %s %s"
-                            .formatted(
-                                    failure.getMessage(),
-                                    name,
-                                    now.getTenant().getAwaitsData()
-                                            ? "still awaits its data"
-                                            : "is unchanged"),
-                    failure);
+                    "%s. The tenant %s %s".formatted(failure.getMessage(), name, state), failure);
         }
         return now;
     }

@@ -23,12 +23,9 @@ public final class Follower extends CRUDKubernetesDependentResource<Deployment, 
     @Override
     protected Deployment desired(MetaStoreCluster cluster, Context<MetaStoreCluster> context) {
         PrimarySecret secret = PrimarySecret.read(context.getClient(), cluster);
+        Images pinned = images.pinnedTo(cluster.getStatus().image());
         // The specified image may have been rejected.
-        return Standbys.follower(
-                cluster,
-                images.pinnedTo(cluster.getStatus().image()),
-                secret.entries(),
-                secret.user());
+        return Standbys.follower(cluster, pinned, secret.entries(), secret.user());
     }
 
     /** A deployment that is to be removed has no desired state to take the name from. */
