@@ -1,6 +1,7 @@
 package io.metastore.operator.manifest;
 
 import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.metastore.operator.api.BackupSchedule;
@@ -71,11 +72,8 @@ public final class BackupAgents {
         args.addAll(ToolJobs.flag("keep", settings.keep()));
         ToolJobs.Tool tool = Agents.tool(cluster, COMPONENT, args, access, settings.resources());
         Deployment agent = Agents.deployment(cluster, images, names.backupAgent(), tool);
-        agent.getSpec()
-                .getTemplate()
-                .getMetadata()
-                .getAnnotations()
-                .put(LOCATION_ANNOTATION, location(cluster).orElseThrow());
+        ObjectMeta pod = agent.getSpec().getTemplate().getMetadata();
+        pod.getAnnotations().put(LOCATION_ANNOTATION, location(cluster).orElseThrow());
         return agent;
     }
 }

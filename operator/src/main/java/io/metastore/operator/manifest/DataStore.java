@@ -64,18 +64,11 @@ public final class DataStore extends CustomResource<Map<String, Object>, Map<Str
         var certificate = content(own, own.rootSecret(), TlsSecrets.CERTIFICATE);
         var trusted = content(own, own.rootSecret(), TlsSecrets.AUTHORITY);
         var signing = content(own, secretsOf(tenant).get(1), TlsSecrets.KEY);
-        store.setSpec(
-                Map.of(
-                        "driver",
-                        "etcd",
-                        "endpoints",
-                        List.of(address.host() + ":" + Ports.CLIENT),
-                        "tlsConfig",
-                        Map.of(
-                                "certificateAuthority",
-                                        Map.of("certificate", trusted, "privateKey", signing),
-                                "clientCertificate",
-                                        Map.of("certificate", certificate, "privateKey", key))));
+        var authority = Map.of("certificate", trusted, "privateKey", signing);
+        var client = Map.of("certificate", certificate, "privateKey", key);
+        var tls = Map.of("certificateAuthority", authority, "clientCertificate", client);
+        List<String> endpoints = List.of(address.host() + ":" + Ports.CLIENT);
+        store.setSpec(Map.of("driver", "etcd", "endpoints", endpoints, "tlsConfig", tls));
         return store;
     }
 

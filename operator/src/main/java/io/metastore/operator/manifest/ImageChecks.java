@@ -21,18 +21,9 @@ public final class ImageChecks {
     /** The name depends on the pod, so another image, level or pull secret gives another job. */
     public static Job job(MetaStoreCluster cluster, Images images, int level) {
         Names names = Names.of(cluster);
-        Job job =
-                ToolJobs.job(
-                        Owner.metadata(cluster, names.cluster()),
-                        cluster,
-                        images,
-                        new Tool(
-                                "image-check",
-                                List.of("version", FLAG + "=" + level),
-                                List.of(),
-                                ToolJobs.smallResources(),
-                                List.of()),
-                        JobOverrides.besideMembers(cluster.getSpec().podOrNone()));
+        List<String> args = List.of("version", FLAG + "=" + level);
+        var tool = new Tool("image-check", args, List.of(), ToolJobs.smallResources(), List.of());
+        Job job = ToolJobs.job(names.cluster(), cluster, images, tool);
         job.getMetadata()
                 .setName(names.imageJob(MemberPods.templateId(job.getSpec().getTemplate())));
         job.getSpec().setBackoffLimit(0);

@@ -53,14 +53,10 @@ record JobOverrides(Map<String, String> labels, @Nullable Affinity affinity, Lis
                 labels.keySet().removeIf(label -> mentions(term.getLabelSelector(), label));
             }
         }
-        return new JobOverrides(
-                labels,
-                affinity == null || affinity.getNodeAffinity() == null
-                        ? null
-                        : new AffinityBuilder()
-                                .withNodeAffinity(affinity.getNodeAffinity())
-                                .build(),
-                env(pod).stream().map(JobOverrides::withSystemPropertiesOnly).toList());
+        var nodes = affinity == null ? null : affinity.getNodeAffinity();
+        Affinity own = nodes == null ? null : new AffinityBuilder().withNodeAffinity(nodes).build();
+        List<EnvVar> env = env(pod).stream().map(JobOverrides::withSystemPropertiesOnly).toList();
+        return new JobOverrides(labels, own, env);
     }
 
     private static Map<String, String> labels(PodOverrides pod) {

@@ -133,15 +133,16 @@ public final class MemberPods {
 
     private static List<Volume> volumes(Names names) {
         List<Volume> volumes = new ArrayList<>();
-        volumes.add(
-                new VolumeBuilder()
-                        .withName(MemberContainer.TEMPORARY)
-                        .withEmptyDir(new EmptyDirVolumeSource())
-                        .build());
+        volumes.add(temporary());
         if (names.tls()) {
             volumes.add(TlsSecrets.volume(names.memberSecret()));
         }
         return volumes;
+    }
+
+    static Volume temporary() {
+        var empty = new EmptyDirVolumeSource();
+        return new VolumeBuilder().withName(MemberContainer.TEMPORARY).withEmptyDir(empty).build();
     }
 
     static Map<String, String> orEmpty(@Nullable Map<String, String> map) {

@@ -3,8 +3,6 @@ package io.metastore.operator.manifest;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
-import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.metastore.operator.api.ClusterSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,18 +39,9 @@ public final class MemberProperties {
     }
 
     private static void mountOverrides(PodTemplateSpec pod) {
-        var source =
-                new VolumeBuilder()
-                        .withName(OVERRIDES)
-                        .withNewDownwardAPI()
-                        .addNewItem()
-                        .withPath(OVERRIDES)
-                        .withNewFieldRef(
-                                "v1", "metadata.annotations['%s']".formatted(OVERRIDES_ANNOTATION));
-        pod.getSpec().getVolumes().add(source.endItem().endDownwardAPI().build());
-        member(pod)
-                .getVolumeMounts()
-                .add(new VolumeMountBuilder().withName(OVERRIDES).withMountPath(MOUNT).build());
+        var mount = ToolJobs.Mount.annotation(OVERRIDES, MOUNT, OVERRIDES, OVERRIDES_ANNOTATION);
+        pod.getSpec().getVolumes().add(mount.volume());
+        member(pod).getVolumeMounts().add(ToolJobs.mount(OVERRIDES, MOUNT));
     }
 
     /**

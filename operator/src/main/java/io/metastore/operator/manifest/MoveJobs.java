@@ -1,13 +1,12 @@
 package io.metastore.operator.manifest;
 
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
-import io.fabric8.kubernetes.api.model.Volume;
-import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.metastore.api.TenantFacts;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.MetaStoreTenant;
 import io.metastore.operator.manifest.ToolJobs.Mount;
+import io.metastore.operator.manifest.ToolJobs.Tool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -62,15 +61,9 @@ public final class MoveJobs {
             MetaStoreTenant tenant, MetaStoreCluster cluster, Images images, Action action) {
         Names names = Names.of(cluster);
         String to = Objects.requireNonNull(tenant.statusOrNone().movingTo());
-        List<String> args =
-                new ArrayList<>(
-                        List.of(
-                                "tenant",
-                                "move",
-                                tenant.nameInCluster(),
-                                "--pool=" + DIRECTORY + "/" + FILE,
-                                "--await-address",
-                                Agents.WORK_DIRECTORY));
+        List<String> args = new ArrayList<>(List.of("tenant", "move", tenant.nameInCluster()));
+        args.add("--pool=" + DIRECTORY + "/" + FILE);
+        args.addAll(List.of("--await-address", Agents.WORK_DIRECTORY));
         args.addAll(
                 switch (action) {
                     case MOVE -> List.of("--to=" + to);
@@ -81,24 +74,14 @@ public final class MoveJobs {
         if (cluster.getSpec().tenantsOrDefault().overcommits()) {
             args.add("--overcommit");
         }
-        var mount = new Mount(poolFile(), DIRECTORY);
+        var mount = Mount.annotation("pool", DIRECTORY, FILE, POOL_ANNOTATION);
         BackupAccess access =
                 new BackupAccess("", List.of(), List.of(), List.of(mount)).asRoot(names);
-        Job job =
-                ToolJobs.job(
-                        Owner.metadata(cluster, name(tenant)),
-                        cluster,
-                        images,
-                        Agents.tool(cluster, "move", args, access, null),
-                        Agents.overrides(cluster));
+        Tool tool = Agents.tool(cluster, "move", args, access, null);
+        Job job = ToolJobs.job(name(tenant), cluster, images, tool);
         String generation = String.valueOf(tenant.getMetadata().getGeneration());
-        job.getMetadata()
-                .setAnnotations(
-                        Map.of(
-                                ACTION_ANNOTATION,
-                                action.name(),
-                                GENERATION_ANNOTATION,
-                                generation));
+        var notes = Map.of(ACTION_ANNOTATION, action.name(), GENERATION_ANNOTATION, generation);
+        job.getMetadata().setAnnotations(notes);
         // After a failure, the operator decides whether to go on or back.
         job.getSpec().setBackoffLimit(0);
         PodTemplateSpec pod = job.getSpec().getTemplate();
@@ -112,17 +95,5 @@ public final class MoveJobs {
 
     private static String url(Names beside, String cluster) {
         return new Names(beside.namespace(), cluster, true).clientUrl();
-    }
-
-    private static Volume poolFile() {
-        return new VolumeBuilder()
-                .withName("pool")
-                .withNewDownwardAPI()
-                .addNewItem()
-                .withPath(FILE)
-                .withNewFieldRef("v1", "metadata.annotations['%s']".formatted(POOL_ANNOTATION))
-                .endItem()
-                .endDownwardAPI()
-                .build();
     }
 }

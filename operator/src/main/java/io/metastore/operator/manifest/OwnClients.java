@@ -55,7 +55,7 @@ public final class OwnClients {
     private static boolean isSeparated(ClusterStatus status) {
         return status.conditions() != null
                 && status.conditions().stream()
-                        .anyMatch(
-                                c -> CONDITION.equals(c.getType()) && "True".equals(c.getStatus()));
+                        .filter(condition -> CONDITION.equals(condition.getType()))
+                        .anyMatch(condition -> "True".equals(condition.getStatus()));
     }
 }

@@ -12,6 +12,7 @@ import io.metastore.operator.api.Promotion;
 import io.metastore.operator.api.StandbyBackup;
 import io.metastore.operator.api.StandbySpec;
 import io.metastore.operator.api.TenantsSpec;
+import io.metastore.operator.manifest.ToolJobs.Tool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +69,7 @@ public final class Standbys {
             args.add("--backup=" + access.address());
         }
         access = access.asRoot(names).withPrimary(spec.secretName(), entries);
-        ToolJobs.Tool tool = Agents.tool(cluster, FOLLOWER, args, access, spec.resources());
+        Tool tool = Agents.tool(cluster, FOLLOWER, args, access, spec.resources());
         Deployment follower = Agents.deployment(cluster, images, names.follower(), tool);
         if (!user.isEmpty()) {
             ObjectMeta metadata = follower.getSpec().getTemplate().getMetadata();
@@ -106,27 +107,18 @@ public final class Standbys {
         StandbySpec spec = Objects.requireNonNull(cluster.getSpec().standby());
         Names names = Names.of(cluster);
         boolean planned = spec.promote() == Promotion.Switch;
+        String from = "--from=" + spec.from();
         List<String> args =
                 planned
-                        ? command(
-                                names,
-                                "switch",
-                                "--from=" + spec.from(),
-                                "--yes",
-                                Agents.WORK_DIRECTORY)
-                        : command(names, "promote", "--from=" + spec.from(), "--accept-data-loss");
+                        ? command(names, "switch", from, "--yes", Agents.WORK_DIRECTORY)
+                        : command(names, "promote", from, "--accept-data-loss");
         if (promotesTenants(cluster)) {
             args = BackupAccess.joined(args, List.of("--all-tenants"));
         }
         String secret = planned ? spec.secretName() : null;
         BackupAccess access = BackupAccess.NONE.asRoot(names).withPrimary(secret, entries);
-        Job job =
-                ToolJobs.job(
-                        Owner.metadata(cluster, names.promotionJob()),
-                        cluster,
-                        images,
-                        Agents.tool(cluster, PROMOTER, args, access, spec.resources()),
-                        Agents.overrides(cluster));
+        Tool tool = Agents.tool(cluster, PROMOTER, args, access, spec.resources());
+        Job job = ToolJobs.job(names.promotionJob(), cluster, images, tool);
         job.getMetadata()
                 .setAnnotations(Map.of(PROMOTION_ANNOTATION, String.valueOf(spec.promote())));
         // These codes mean that the command has refused. After any other end, it runs again.

@@ -2,7 +2,6 @@ package io.metastore.operator.manifest;
 
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
-import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -36,6 +35,14 @@ final class ToolJobs {
 
     /** A volume and the path at which it is mounted. */
     record Mount(Volume volume, String path) {
+        /** A directory with one file, whose content is an annotation of the pod. */
+        static Mount annotation(String name, String path, String file, String annotation) {
+            var volume = new VolumeBuilder().withName(name).withNewDownwardAPI();
+            String field = "metadata.annotations['%s']".formatted(annotation);
+            volume.addNewItem().withPath(file).withNewFieldRef("v1", field).endItem();
+            return new Mount(volume.endDownwardAPI().build(), path);
+        }
+
         static Mount claim(String name, String path, String claim, boolean readOnly) {
             return new Mount(
                     new VolumeBuilder()
@@ -76,6 +83,11 @@ final class ToolJobs {
                 .addToRequests("memory", MEMORY)
                 .addToLimits("memory", MEMORY)
                 .build();
+    }
+
+    /** A job that runs beside the members of a cluster, which owns it. */
+    static Job job(String name, MetaStoreCluster cluster, Images images, Tool tool) {
+        return job(Owner.metadata(cluster, name), cluster, images, tool, Agents.overrides(cluster));
     }
 
     static Job job(
@@ -122,11 +134,7 @@ final class ToolJobs {
 
     private static List<Volume> volumes(Tool tool) {
         List<Volume> volumes = new ArrayList<>();
-        volumes.add(
-                new VolumeBuilder()
-                        .withName(MemberContainer.TEMPORARY)
-                        .withEmptyDir(new EmptyDirVolumeSource())
-                        .build());
+        volumes.add(MemberPods.temporary());
         tool.mounts().forEach(mount -> volumes.add(mount.volume()));
         return volumes;
     }
@@ -152,7 +160,7 @@ final class ToolJobs {
                 .build();
     }
 
-    private static VolumeMount mount(String volume, String path) {
+    static VolumeMount mount(String volume, String path) {
         return new VolumeMountBuilder().withName(volume).withMountPath(path).build();
     }
 }

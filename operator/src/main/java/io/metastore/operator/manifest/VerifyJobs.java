@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.metastore.operator.api.BackupSchedule;
 import io.metastore.operator.api.ContinuousBackup;
 import io.metastore.operator.api.MetaStoreCluster;
+import io.metastore.operator.manifest.ToolJobs.Tool;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,13 +32,8 @@ public final class VerifyJobs {
                 BackupAccess.to(backup, BackupAgents.directory(cluster, settings), false)
                         .withKey(settings.keySecret());
         List<String> args = List.of("backup", "verify", access.address(), Agents.WORK_DIRECTORY);
-        Job job =
-                ToolJobs.job(
-                        Owner.metadata(cluster, Names.of(cluster).verifyJob()),
-                        cluster,
-                        images,
-                        Agents.tool(cluster, "verify", args, access, resources(settings)),
-                        Agents.overrides(cluster));
+        Tool tool = Agents.tool(cluster, "verify", args, access, resources(settings));
+        Job job = ToolJobs.job(Names.of(cluster).verifyJob(), cluster, images, tool);
         PodSpec pod = job.getSpec().getTemplate().getSpec();
         Container container = pod.getContainers().get(0);
         // A base, and the state that is made of it.

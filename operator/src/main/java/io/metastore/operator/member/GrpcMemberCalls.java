@@ -1,9 +1,12 @@
 package io.metastore.operator.member;
 
+import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.CheckOverridesRequest;
 import io.metastore.api.admin.FinishUpgradeRequest;
@@ -86,7 +89,8 @@ public final class GrpcMemberCalls implements MemberCalls {
     private static Optional<VersionResponse> version(ManagedChannel channel) {
         try {
             return Optional.of(
-                    admin(channel, QUESTION_MILLIS_MAX)
+                    AdminGrpc.newBlockingStub(channel)
+                            .withDeadlineAfter(QUESTION_MILLIS_MAX, TimeUnit.MILLISECONDS)
                             .version(VersionRequest.getDefaultInstance()));
         } catch (StatusRuntimeException e) {
             // Programs of level 0 do not have this service.
@@ -120,16 +124,15 @@ public final class GrpcMemberCalls implements MemberCalls {
 
     @Override
     public Optional<ModeReport> mode(MemberAddress address) {
+        var request = StandbyStatusRequest.getDefaultInstance();
         try {
             return Optional.of(
                     ModeReport.of(
-                            at(
+                            call(
                                     address,
-                                    channel ->
-                                            admin(channel, QUESTION_MILLIS_MAX)
-                                                    .standbyStatus(
-                                                            StandbyStatusRequest
-                                                                    .getDefaultInstance()))));
+                                    AdminGrpc.getStandbyStatusMethod(),
+                                    request,
+                                    QUESTION_MILLIS_MAX)));
         } catch (StatusRuntimeException e) {
             return isUnknown(e) ? Optional.of(ModeReport.UNSUPPORTED) : Optional.empty();
         }
@@ -138,15 +141,8 @@ public final class GrpcMemberCalls implements MemberCalls {
     @Override
     public Optional<List<MemberEntry>> members(MemberAddress address) {
         MemberListRequest request = MemberListRequest.newBuilder().setLinearizable(true).build();
-        return question(
-                address,
-                channel ->
-                        cluster(channel, QUESTION_MILLIS_MAX)
-                                .memberList(request)
-                                .getMembersList()
-                                .stream()
-                                .map(GrpcMemberCalls::entry)
-                                .toList());
+        return question(address, ClusterGrpc.getMemberListMethod(), request, QUESTION_MILLIS_MAX)
+                .map(list -> list.getMembersList().stream().map(GrpcMemberCalls::entry).toList());
     }
 
     private static MemberEntry entry(Member member) {
@@ -158,101 +154,89 @@ public final class GrpcMemberCalls implements MemberCalls {
     public void addLearner(MemberAddress address, String peerUrl) {
         MemberAddRequest request =
                 MemberAddRequest.newBuilder().addPeerURLs(peerUrl).setIsLearner(true).build();
-        change(
-                "MemberAdd",
-                address,
-                channel -> cluster(channel, CHANGE_MILLIS_MAX).memberAdd(request));
+        change(address, ClusterGrpc.getMemberAddMethod(), request);
     }
 
     @Override
     public void promote(MemberAddress address, long memberId) {
         MemberPromoteRequest request = MemberPromoteRequest.newBuilder().setID(memberId).build();
-        change(
-                "MemberPromote",
-                address,
-                channel -> cluster(channel, CHANGE_MILLIS_MAX).memberPromote(request));
+        change(address, ClusterGrpc.getMemberPromoteMethod(), request);
     }
 
     @Override
     public void remove(MemberAddress address, long memberId) {
         MemberRemoveRequest request = MemberRemoveRequest.newBuilder().setID(memberId).build();
-        change(
-                "MemberRemove",
-                address,
-                channel -> cluster(channel, CHANGE_MILLIS_MAX).memberRemove(request));
+        change(address, ClusterGrpc.getMemberRemoveMethod(), request);
     }
 
     @Override
     public void moveLeader(MemberAddress address, long targetId) {
         MoveLeaderRequest request = MoveLeaderRequest.newBuilder().setTargetID(targetId).build();
-        change(
-                "MoveLeader",
-                address,
-                channel ->
-                        MaintenanceGrpc.newBlockingStub(channel)
-                                .withDeadlineAfter(CHANGE_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                                .moveLeader(request));
+        change(address, MaintenanceGrpc.getMoveLeaderMethod(), request);
     }
 
     @Override
     public void finishUpgrade(MemberAddress address) {
-        change(
-                "FinishUpgrade",
-                address,
-                channel ->
-                        admin(channel, CHANGE_MILLIS_MAX)
-                                .finishUpgrade(FinishUpgradeRequest.getDefaultInstance()));
+        var request = FinishUpgradeRequest.getDefaultInstance();
+        change(address, AdminGrpc.getFinishUpgradeMethod(), request);
     }
 
     @Override
     public boolean acceptsOverrides(MemberAddress address, Map<String, String> values) {
         var request = CheckOverridesRequest.newBuilder().putAllValues(values).build();
-        return question(
-                        address,
-                        channel ->
-                                SettingsGrpc.newBlockingStub(channel)
-                                        .withDeadlineAfter(CHANGE_MILLIS_MAX, TimeUnit.MILLISECONDS)
-                                        .checkOverrides(request))
+        return question(address, SettingsGrpc.getCheckOverridesMethod(), request, CHANGE_MILLIS_MAX)
                 .isPresent();
     }
 
     @Override
     public void secure(MemberAddress address, AuthSpec auth) {
-        change(
-                "Auth",
-                address,
-                channel -> {
-                    AccessSync.run(AuthGrpc.newBlockingStub(channel), auth);
-                    return channel;
-                });
-    }
-
-    private static AdminGrpc.AdminBlockingStub admin(ManagedChannel channel, long millis) {
-        return AdminGrpc.newBlockingStub(channel).withDeadlineAfter(millis, TimeUnit.MILLISECONDS);
-    }
-
-    private static ClusterGrpc.ClusterBlockingStub cluster(ManagedChannel channel, long millis) {
-        return ClusterGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(millis, TimeUnit.MILLISECONDS);
-    }
-
-    private static <T> Optional<T> question(
-            MemberAddress address, Function<ManagedChannel, T> call) {
         try {
-            return Optional.of(at(address, call));
+            at(
+                    address,
+                    channel -> {
+                        AccessSync.run(AuthGrpc.newBlockingStub(channel), auth);
+                        return channel;
+                    });
+        } catch (StatusRuntimeException e) {
+            throw new MemberCallException("Auth", address.target(), e);
+        }
+    }
+
+    private static <Q, A> Optional<A> question(
+            MemberAddress address, MethodDescriptor<Q, A> method, Q request, long millis) {
+        try {
+            return Optional.of(call(address, method, request, millis));
         } catch (StatusRuntimeException e) {
             // The planner handles members that do not answer.
             return Optional.empty();
         }
     }
 
-    private static void change(
-            String name, MemberAddress address, Function<ManagedChannel, ?> call) {
+    private static <Q> void change(
+            MemberAddress address, MethodDescriptor<Q, ?> method, Q request) {
+        var unused = require(address, method, request, CHANGE_MILLIS_MAX);
+    }
+
+    /** Makes a call whose failure is a {@link MemberCallException}. */
+    static <Q, A> A require(
+            MemberAddress address, MethodDescriptor<Q, A> method, Q request, long millis) {
         try {
-            at(address, call);
+            return call(address, method, request, millis);
         } catch (StatusRuntimeException e) {
-            throw new MemberCallException(name, address.target(), e);
+            throw new MemberCallException(
+                    String.valueOf(method.getBareMethodName()), address.target(), e);
         }
+    }
+
+    private static <Q, A> A call(
+            MemberAddress address, MethodDescriptor<Q, A> method, Q request, long millis) {
+        return at(
+                address,
+                channel -> {
+                    var options =
+                            CallOptions.DEFAULT.withDeadlineAfter(millis, TimeUnit.MILLISECONDS);
+                    return ClientCalls.blockingUnaryCall(channel, method, options, request);
+                });
     }
 
     static <T> T at(MemberAddress address, Function<ManagedChannel, T> call) {

@@ -1,11 +1,8 @@
 package io.metastore.operator.member;
 
 import com.google.protobuf.ByteString;
-import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.tenant.AddTenantRequest;
@@ -18,12 +15,11 @@ import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantSettings;
 import io.metastore.api.tenant.TenantsGrpc;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** Opens a new connection for each call. Blocks. Any thread. */
 public final class GrpcTenantCalls implements TenantCalls {
     /** Longer than a member waits for the others, or makes a tenant wait for its rate. */
-    private static final long CALL_SECONDS_MAX = 5;
+    private static final long CALL_MILLIS_MAX = 5_000;
 
     @Override
     public Optional<TenantInfo> get(MemberAddress address, String name) {
@@ -73,15 +69,6 @@ public final class GrpcTenantCalls implements TenantCalls {
     }
 
     private static <Q, A> A call(MemberAddress address, MethodDescriptor<Q, A> method, Q request) {
-        CallOptions options =
-                CallOptions.DEFAULT.withDeadlineAfter(CALL_SECONDS_MAX, TimeUnit.SECONDS);
-        try {
-            return GrpcMemberCalls.at(
-                    address,
-                    channel -> ClientCalls.blockingUnaryCall(channel, method, options, request));
-        } catch (StatusRuntimeException e) {
-            throw new MemberCallException(
-                    String.valueOf(method.getBareMethodName()), address.target(), e);
-        }
+        return GrpcMemberCalls.require(address, method, request, CALL_MILLIS_MAX);
     }
 }

@@ -2,6 +2,7 @@ package io.metastore.operator.reconcile;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.ConditionBuilder;
+import io.metastore.operator.api.MetaStoreCluster;
 import java.time.Clock;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -47,6 +48,11 @@ public final class Conditions {
                 .withObservedGeneration(generation)
                 .withLastTransitionTime(since)
                 .build();
+    }
+
+    /** The condition that the last reconciliation has left. */
+    public static Optional<Condition> last(MetaStoreCluster cluster, String type) {
+        return find(cluster.getStatus() == null ? null : cluster.getStatus().conditions(), type);
     }
 
     public static Optional<Condition> find(@Nullable List<Condition> conditions, String type) {

@@ -110,27 +110,16 @@ public final class JobTroubles {
     }
 
     private Optional<String> warning(HasMetadata about) {
+        String uid = about.getMetadata().getUid();
+        var events = client.v1().events().inNamespace(about.getMetadata().getNamespace());
+        var warnings = events.withField("involvedObject.uid", uid).withField("type", "Warning");
+        Comparator<String> newestFirst = Comparator.nullsLast(Comparator.reverseOrder());
         return firstText(
-                client
-                        .v1()
-                        .events()
-                        .inNamespace(about.getMetadata().getNamespace())
-                        .withField("involvedObject.uid", about.getMetadata().getUid())
-                        .withField("type", "Warning")
-                        .list()
-                        .getItems()
-                        .stream()
-                        .filter(
-                                event ->
-                                        about.getMetadata()
-                                                .getUid()
-                                                .equals(event.getInvolvedObject().getUid()))
+                warnings.list().getItems().stream()
+                        .filter(event -> uid.equals(event.getInvolvedObject().getUid()))
                         // The pod has a node by now, or its condition would have said so.
                         .filter(event -> !"FailedScheduling".equals(event.getReason()))
-                        .sorted(
-                                Comparator.comparing(
-                                        Event::getLastTimestamp,
-                                        Comparator.nullsLast(Comparator.reverseOrder())))
+                        .sorted(Comparator.comparing(Event::getLastTimestamp, newestFirst))
                         .map(Event::getMessage));
     }
 

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks the agent of a continuous backup what can be restored, so that the operator needs neither
@@ -107,11 +108,8 @@ public final class AgentObserver {
     /** What could be restored from a location still can, whatever has happened to the agent. */
     private Continuous withoutPoint(
             MetaStoreCluster cluster, String location, String reason, String message) {
-        Optional<ClusterStatus> before = Optional.ofNullable(cluster.getStatus());
         boolean overdue =
-                before.flatMap(last -> Conditions.find(last.conditions(), BackupState.CONDITION))
-                        .filter(this::isOverdue)
-                        .isPresent();
+                Conditions.last(cluster, BackupState.CONDITION).filter(this::isOverdue).isPresent();
         return new Continuous(
                 known(cluster, location), overdue ? "False" : "Unknown", reason, message);
     }
@@ -125,25 +123,19 @@ public final class AgentObserver {
     /** An outdated pod remains until it has stopped. */
     private Optional<Pod> pod(MetaStoreCluster cluster, String location) {
         return pods(client, cluster, BackupAgents.selector(cluster))
-                .filter(
-                        pod ->
-                                location.equals(
-                                        pod.getMetadata()
-                                                .getAnnotations()
-                                                .get(BackupAgents.LOCATION_ANNOTATION)))
+                .filter(pod -> location.equals(location(pod)))
                 .findFirst();
+    }
+
+    private static @Nullable String location(Pod pod) {
+        return pod.getMetadata().getAnnotations().get(BackupAgents.LOCATION_ANNOTATION);
     }
 
     /** The pods of a deployment, without those that were evicted and remain beside the next. */
     public static Stream<Pod> pods(
             KubernetesClient client, MetaStoreCluster cluster, Map<String, String> labels) {
-        return client
-                .pods()
-                .inNamespace(cluster.getMetadata().getNamespace())
-                .withLabels(labels)
-                .list()
-                .getItems()
-                .stream()
+        String namespace = cluster.getMetadata().getNamespace();
+        return client.pods().inNamespace(namespace).withLabels(labels).list().getItems().stream()
                 .filter(pod -> pod.getMetadata().getDeletionTimestamp() == null)
                 .filter(pod -> !"Failed".equals(pod.getStatus().getPhase()))
                 .filter(pod -> !"Succeeded".equals(pod.getStatus().getPhase()));

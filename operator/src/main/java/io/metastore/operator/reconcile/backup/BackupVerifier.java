@@ -16,6 +16,7 @@ import io.metastore.operator.backup.CronSchedule;
 import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.VerifyJobs;
+import io.metastore.operator.reconcile.ClusterObjects;
 import io.metastore.operator.reconcile.Conditions;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.JobState;
@@ -65,9 +66,7 @@ public final class BackupVerifier {
                         .map(ContinuousBackup::verifyOrDefault)
                         .filter(VerifySpec::runs);
         if (spec.isEmpty()) {
-            if (!cluster.getSpec().isPaused()
-                    && before.flatMap(old -> Conditions.find(old.conditions(), CONDITION))
-                            .isPresent()) {
+            if (!cluster.getSpec().isPaused() && Conditions.last(cluster, CONDITION).isPresent()) {
                 job(cluster).delete();
             }
             return Optional.empty();
@@ -151,14 +150,11 @@ public final class BackupVerifier {
                     last, Finding.fails(CONDITION, "VerificationFailed", message + next));
         }
         String passed = "the verification of %s passed".formatted(time);
-        return new Verdict(
-                last,
-                isBefore(time, schedule.last(clock.instant().minus(LATE_MAX)))
-                        ? Finding.fails(
-                                CONDITION,
-                                "VerificationOverdue",
-                                passed + ", but the next is overdue" + next)
-                        : Finding.holds(CONDITION, "Passed", passed + next));
+        if (isBefore(time, schedule.last(clock.instant().minus(LATE_MAX)))) {
+            String message = passed + ", but the next is overdue" + next;
+            return new Verdict(last, Finding.fails(CONDITION, "VerificationOverdue", message));
+        }
+        return new Verdict(last, Finding.holds(CONDITION, "Passed", passed + next));
     }
 
     private static boolean isBefore(String time, Optional<Instant> scheduled) {
@@ -170,11 +166,6 @@ public final class BackupVerifier {
     }
 
     private Resource<Job> job(MetaStoreCluster cluster) {
-        Names names = Names.of(cluster);
-        return client.batch()
-                .v1()
-                .jobs()
-                .inNamespace(names.namespace())
-                .withName(names.verifyJob());
+        return ClusterObjects.of(client, cluster).job(Names.of(cluster).verifyJob());
     }
 }

@@ -4,8 +4,6 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.metastore.operator.api.Issuer;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.TlsSpec;
@@ -79,13 +77,8 @@ public class CertificateKeeper {
         Names names = Names.of(cluster);
         return CertificateProfile.of(cluster).stream()
                 .filter(profile -> profile.hosts().isEmpty())
-                .map(
-                        p ->
-                                client.secrets()
-                                        .inNamespace(names.namespace())
-                                        .withName(p.secret())
-                                        .get())
-                .filter(secret -> secret != null && lacks(secret, names.userHost()))
+                .flatMap(profile -> find(names.namespace(), profile.secret()).stream())
+                .filter(secret -> lacks(secret, names.userHost()))
                 .map(secret -> secret.getMetadata().getName())
                 .toList();
     }
@@ -128,11 +121,7 @@ public class CertificateKeeper {
     /** The first cluster creates it. It outlives them all, as their volumes may. */
     private synchronized Authority authorityOfPool(MetaStoreCluster cluster, String pool) {
         ObjectMeta wanted = Pools.authority(cluster.getMetadata().getNamespace(), pool);
-        Secret present =
-                client.secrets()
-                        .inNamespace(wanted.getNamespace())
-                        .withName(wanted.getName())
-                        .get();
+        Secret present = find(wanted.getNamespace(), wanted.getName()).orElse(null);
         if (present == null) {
             Authority created = Authority.create(pool + " pool CA", clock);
             Secret secret = manifest(cluster, wanted.getName(), created, created.own());
@@ -156,10 +145,7 @@ public class CertificateKeeper {
         Names names = Names.of(cluster);
         find(names.namespace(), names.authoritySecret())
                 .filter(secret -> secret.hasOwnerReferenceFor(cluster))
-                .ifPresent(
-                        secret ->
-                                client.resource(secret)
-                                        .patch(PatchContext.of(PatchType.JSON_MERGE), RETAIN));
+                .ifPresent(secret -> client.resource(secret).patch(KubernetesSteps.MERGE, RETAIN));
     }
 
     /** Empty if the secret lacks the certificate of a CA, or its key. */
@@ -189,11 +175,9 @@ public class CertificateKeeper {
      * @throws IllegalStateException if there is no such secret
      */
     public Secret root(Names names) {
-        return find(names.namespace(), names.rootSecret())
-                .orElseThrow(
-                        () ->
-                                new IllegalStateException(
-                                        "secret %s is missing".formatted(names.rootSecret())));
+        String name = names.rootSecret();
+        return find(names.namespace(), name)
+                .orElseThrow(() -> new IllegalStateException("secret " + name + " is missing"));
     }
 
     public Optional<Secret> find(String namespace, String name) {
@@ -237,11 +221,7 @@ public class CertificateKeeper {
      * @throws IllegalStateException if somebody else has a secret with this name
      */
     private @Nullable Secret secret(MetaStoreCluster cluster, String name) {
-        Secret secret =
-                client.secrets()
-                        .inNamespace(cluster.getMetadata().getNamespace())
-                        .withName(name)
-                        .get();
+        Secret secret = find(cluster.getMetadata().getNamespace(), name).orElse(null);
         String uid = cluster.getMetadata().getUid();
         if (secret != null
                 && !secret.getMetadata().getAnnotations().containsKey(RETAINED)

@@ -2,7 +2,6 @@ package io.metastore.operator.reconcile.cluster;
 
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -25,6 +24,7 @@ import io.metastore.operator.plan.ObservedState;
 import io.metastore.operator.plan.Restore;
 import io.metastore.operator.plan.Restore.Stage;
 import io.metastore.operator.plan.Upgrade;
+import io.metastore.operator.reconcile.ClusterObjects;
 import io.metastore.operator.reconcile.JobState;
 import io.metastore.operator.reconcile.JobTroubles;
 import io.metastore.operator.reconcile.MemberConnections;
@@ -68,7 +68,8 @@ public class ClusterObserver {
 
     Observation observe(MetaStoreCluster cluster) {
         Names names = Names.of(cluster);
-        Map<Integer, Pod> pods = pods(names);
+        var objects = new ClusterObjects(client, names);
+        Map<Integer, Pod> pods = byOrdinal(objects.pods(), names.cluster());
         Map<Integer, String> targets = new TreeMap<>();
         pods.forEach(
                 (ordinal, pod) -> PodReports.target(pod).ifPresent(t -> targets.put(ordinal, t)));
@@ -83,7 +84,7 @@ public class ClusterObserver {
                         responses,
                         reports,
                         podReports.members(addresses, reports),
-                        statefulSet(names));
+                        statefulSet(objects));
         Optional<ClusterStatus> before = Optional.ofNullable(cluster.getStatus());
         int level = Levels.level(before, reports.values()).orElse(0);
         ImageChoice image =
@@ -152,12 +153,9 @@ public class ClusterObserver {
                         && upgrade.image().stage() == ImageVerdict.Stage.Accepted;
         Names names = Names.of(cluster);
         Map<Integer, Pod> pods = seen.pods();
+        var objects = new ClusterObjects(client, names);
         Optional<ConfigMap> joinList =
-                Optional.ofNullable(
-                        client.configMaps()
-                                .inNamespace(names.namespace())
-                                .withName(names.joinList())
-                                .get());
+                Optional.ofNullable(objects.named(client.configMaps(), names.joinList()).get());
         long bytes =
                 Quantity.getAmountInBytes(
                                 new Quantity(cluster.getSpec().storageOrDefault().sizeOrDefault()))
@@ -182,7 +180,7 @@ public class ClusterObserver {
                                                                 pod.getValue().getMetadata(),
                                                                 repairs)))
                         .toList(),
-                volumes(names).entrySet().stream()
+                byOrdinal(objects.claims(), names.claims()).entrySet().stream()
                         .map(
                                 claim ->
                                         Observations.volume(
@@ -211,13 +209,7 @@ public class ClusterObserver {
         if (cluster.getSpec().restore() == null) {
             return new Restore(Stage.NotWanted);
         }
-        return Optional.ofNullable(
-                        client.batch()
-                                .v1()
-                                .jobs()
-                                .inNamespace(names.namespace())
-                                .withName(names.restoreJob())
-                                .get())
+        return Optional.ofNullable(new ClusterObjects(client, names).job(names.restoreJob()).get())
                 .map(this::restore)
                 .orElse(new Restore(Stage.Due));
     }
@@ -233,13 +225,8 @@ public class ClusterObserver {
         };
     }
 
-    private Optional<StatefulSet> statefulSet(Names names) {
-        return Optional.ofNullable(
-                        client.apps()
-                                .statefulSets()
-                                .inNamespace(names.namespace())
-                                .withName(names.cluster())
-                                .get())
+    private static Optional<StatefulSet> statefulSet(ClusterObjects objects) {
+        return Optional.ofNullable(objects.statefulSet().get())
                 .filter(set -> set.getMetadata().getDeletionTimestamp() == null);
     }
 
@@ -248,26 +235,6 @@ public class ClusterObserver {
         return new Fleet(
                 set.getSpec().getReplicas(),
                 Repairs.template(set.getSpec().getTemplate().getMetadata(), repairs));
-    }
-
-    private Map<Integer, Pod> pods(Names names) {
-        return byOrdinal(
-                client.pods()
-                        .inNamespace(names.namespace())
-                        .withLabels(names.selector())
-                        .list()
-                        .getItems(),
-                names.cluster());
-    }
-
-    private Map<Integer, PersistentVolumeClaim> volumes(Names names) {
-        return byOrdinal(
-                client.persistentVolumeClaims()
-                        .inNamespace(names.namespace())
-                        .withLabels(names.selector())
-                        .list()
-                        .getItems(),
-                names.claims());
     }
 
     private static <T extends HasMetadata> Map<Integer, T> byOrdinal(

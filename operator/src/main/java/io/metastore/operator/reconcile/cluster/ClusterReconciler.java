@@ -125,13 +125,17 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
                 InformerEventSourceConfiguration.from(MetaStoreBackup.class, MetaStoreCluster.class)
                         .withNamespacesInheritedFromController()
                         .withSecondaryToPrimaryMapper(
-                                backup ->
-                                        Set.of(
-                                                new ResourceID(
-                                                        backup.getSpec().clusterName(),
-                                                        backup.getMetadata().getNamespace())))
+                                backup -> cluster(backup.getSpec().clusterName(), backup))
                         .build(),
                 context);
+    }
+
+    private static Set<ResourceID> cluster(String name, HasMetadata beside) {
+        return Set.of(new ResourceID(name, beside.getMetadata().getNamespace()));
+    }
+
+    private static Set<ResourceID> clusterOf(HasMetadata resource) {
+        return cluster(resource.getMetadata().getLabels().get(Names.INSTANCE_LABEL), resource);
     }
 
     private static <T extends HasMetadata> EventSource<T, MetaStoreCluster> watching(
@@ -140,14 +144,7 @@ public final class ClusterReconciler implements Reconciler<MetaStoreCluster> {
                 InformerEventSourceConfiguration.from(type, MetaStoreCluster.class)
                         .withLabelSelector(Names.NAME_LABEL + "=metastore," + Names.INSTANCE_LABEL)
                         .withNamespacesInheritedFromController()
-                        .withSecondaryToPrimaryMapper(
-                                resource ->
-                                        Set.of(
-                                                new ResourceID(
-                                                        resource.getMetadata()
-                                                                .getLabels()
-                                                                .get(Names.INSTANCE_LABEL),
-                                                        resource.getMetadata().getNamespace())))
+                        .withSecondaryToPrimaryMapper(ClusterReconciler::clusterOf)
                         .build(),
                 context);
     }

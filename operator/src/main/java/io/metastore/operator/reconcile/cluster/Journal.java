@@ -1,6 +1,5 @@
 package io.metastore.operator.reconcile.cluster;
 
-import io.fabric8.kubernetes.api.model.Condition;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.Mode;
@@ -82,10 +81,7 @@ public class Journal {
     /** Reports a rejected image once, whatever else the cluster is waiting for. */
     void record(MetaStoreCluster cluster, ImageVerdict image) {
         boolean said =
-                Optional.ofNullable(cluster.getStatus())
-                        .flatMap(
-                                before ->
-                                        Conditions.find(before.conditions(), ImageChoice.CONDITION))
+                Conditions.last(cluster, ImageChoice.CONDITION)
                         .filter(condition -> image.text().equals(condition.getMessage()))
                         .isPresent();
         if (image.stage() == ImageVerdict.Stage.Rejected && !said) {
@@ -96,10 +92,7 @@ public class Journal {
     /** Reports a continuous backup once when it falls behind. */
     void record(MetaStoreCluster cluster, BackupState.Continuous backup) {
         boolean said =
-                Optional.ofNullable(cluster.getStatus())
-                        .flatMap(
-                                before ->
-                                        Conditions.find(before.conditions(), BackupState.CONDITION))
+                Conditions.last(cluster, BackupState.CONDITION)
                         .filter(condition -> condition.getStatus().equals("False"))
                         .isPresent();
         if (backup.current().equals("False") && !said) {
@@ -114,10 +107,8 @@ public class Journal {
     }
 
     private static boolean isNew(MetaStoreCluster cluster, Outcome outcome) {
-        @Nullable ClusterStatus before = cluster.getStatus();
-        Optional<Condition> degraded =
-                Conditions.find(before == null ? null : before.conditions(), Conditions.DEGRADED);
-        return degraded.filter(condition -> outcome.reason().equals(condition.getReason()))
+        return Conditions.last(cluster, Conditions.DEGRADED)
+                .filter(condition -> outcome.reason().equals(condition.getReason()))
                 .isEmpty();
     }
 }

@@ -1,7 +1,6 @@
 package io.metastore.operator.reconcile.cluster;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.Resource;
@@ -16,6 +15,7 @@ import io.metastore.operator.manifest.StatefulSets;
 import io.metastore.operator.plan.JoinList;
 import io.metastore.operator.plan.Step;
 import io.metastore.operator.plan.Volume;
+import io.metastore.operator.reconcile.ClusterObjects;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Instant;
@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 /** Executes the steps that change Kubernetes objects. Each can be repeated. */
 @ApplicationScoped
 public class KubernetesSteps {
-    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+    static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
 
     private final KubernetesClient client;
     private final Images images;
@@ -39,7 +39,7 @@ public class KubernetesSteps {
     }
 
     void take(Step step, MetaStoreCluster cluster, Observation observation) {
-        Names names = observation.names();
+        var objects = new ClusterObjects(client, observation.names());
         if (step instanceof Step.Create create) {
             create(create, cluster, observation);
         } else if (step instanceof Step.BeginRestore) {
@@ -52,27 +52,27 @@ public class KubernetesSteps {
                     .create();
         } else if (step instanceof Step.MarkVolume mark) {
             patchClaim(
-                    names,
+                    objects,
                     mark.volume(),
                     "\"annotations\":{\"%s\":\"%x\"}"
                             .formatted(Names.MEMBER_ANNOTATION, mark.memberId()),
                     "{}");
         } else if (step instanceof Step.DeleteVolume delete) {
-            deleteVolume(names, delete.volume());
+            deleteVolume(objects, delete.volume());
         } else if (step instanceof Step.GrowVolume grow) {
             String size = cluster.getSpec().storageOrDefault().sizeOrDefault();
             patchClaim(
-                    names,
+                    objects,
                     grow.volume(),
                     "\"labels\":{}",
                     "{\"resources\":{\"requests\":{\"storage\":\"%s\"}}}".formatted(size));
         } else if (step instanceof Step.ApplyTemplate) {
             applyTemplate(cluster, observation);
         } else if (step instanceof Step.SetReplicas set) {
-            statefulSet(names)
+            objects.statefulSet()
                     .patch(MERGE, "{\"spec\":{\"replicas\":%d}}".formatted(set.replicas()));
         } else if (step instanceof Step.RestartPod restart) {
-            delete(pod(names, restart.pod().ordinal()), restart.pod().uid());
+            delete(objects.pod(restart.pod().ordinal()), restart.pod().uid());
         } else {
             throw new IllegalStateException("unknown step " + step);
         }
@@ -108,7 +108,7 @@ public class KubernetesSteps {
 
     /** Keeps the number of replicas and the size of new claims. */
     private void applyTemplate(MetaStoreCluster cluster, Observation observation) {
-        StatefulSet present = statefulSet(observation.names()).get();
+        StatefulSet present = new ClusterObjects(client, observation.names()).statefulSet().get();
         String size =
                 present.getSpec()
                         .getVolumeClaimTemplates()
@@ -122,34 +122,17 @@ public class KubernetesSteps {
     }
 
     /** Kubernetes deletes the claim after its pod. The stateful set then creates both again. */
-    private void deleteVolume(Names names, Volume volume) {
-        delete(
-                client.persistentVolumeClaims()
-                        .inNamespace(names.namespace())
-                        .withName(names.claim(volume.ordinal())),
-                volume.uid());
-        pod(names, volume.ordinal()).delete();
+    private void deleteVolume(ClusterObjects objects, Volume volume) {
+        delete(objects.claim(volume.ordinal()), volume.uid());
+        objects.pod(volume.ordinal()).delete();
     }
 
-    private void patchClaim(Names names, Volume volume, String metadata, String spec) {
-        client.persistentVolumeClaims()
-                .inNamespace(names.namespace())
-                .withName(names.claim(volume.ordinal()))
+    private void patchClaim(ClusterObjects objects, Volume volume, String metadata, String spec) {
+        objects.claim(volume.ordinal())
                 .patch(
                         MERGE,
                         "{\"metadata\":{\"uid\":\"%s\",%s},\"spec\":%s}"
                                 .formatted(volume.uid(), metadata, spec));
-    }
-
-    private Resource<StatefulSet> statefulSet(Names names) {
-        return client.apps()
-                .statefulSets()
-                .inNamespace(names.namespace())
-                .withName(names.cluster());
-    }
-
-    private Resource<Pod> pod(Names names, int ordinal) {
-        return client.pods().inNamespace(names.namespace()).withName(names.pod(ordinal));
     }
 
     /** Deletes exactly this object, not a newer one with the same name. */

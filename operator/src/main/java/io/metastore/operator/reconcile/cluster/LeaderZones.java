@@ -7,6 +7,7 @@ import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.plan.Member;
 import io.metastore.operator.plan.ObservedState;
+import io.metastore.operator.reconcile.ClusterObjects;
 import io.metastore.operator.reconcile.Finding;
 import java.net.HttpURLConnection;
 import java.util.List;
@@ -39,12 +40,7 @@ final class LeaderZones {
         Names names = observation.names();
         Map<Integer, String> zones = new TreeMap<>();
         try {
-            for (Pod pod :
-                    client.pods()
-                            .inNamespace(names.namespace())
-                            .withLabels(names.selector())
-                            .list()
-                            .getItems()) {
+            for (Pod pod : new ClusterObjects(client, names).pods()) {
                 String zone = zone(pod);
                 Observations.ordinal(pod.getMetadata().getName(), names.cluster())
                         .ifPresent(ordinal -> zones.put(ordinal, zone));

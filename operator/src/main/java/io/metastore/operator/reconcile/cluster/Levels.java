@@ -61,16 +61,13 @@ public record Levels(int level, int target, Optional<Instant> since) {
         if (target == level.get() || programs.stream().anyMatch(highest -> highest < target)) {
             return Optional.of(new Levels(level.get(), target, Optional.empty()));
         }
+        Optional<Instant> fresh = Optional.of(now.truncatedTo(ChronoUnit.SECONDS));
         Optional<Instant> since =
                 before.filter(status -> image.equals(status.image()))
                         .filter(status -> Integer.valueOf(target).equals(status.targetLevel()))
                         .map(ClusterStatus::upgradedSince)
                         .map(Instant::parse)
-                        .or(
-                                () ->
-                                        complete
-                                                ? Optional.of(now.truncatedTo(ChronoUnit.SECONDS))
-                                                : Optional.empty());
+                        .or(() -> complete ? fresh : Optional.empty());
         return Optional.of(new Levels(level.get(), target, since));
     }
 

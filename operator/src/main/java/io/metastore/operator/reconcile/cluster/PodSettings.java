@@ -7,14 +7,13 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.MemberPods;
 import io.metastore.operator.manifest.MemberProperties;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.member.MemberAddress;
 import io.metastore.operator.member.MemberCalls;
+import io.metastore.operator.reconcile.ClusterObjects;
 import io.metastore.operator.reconcile.Events;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.HttpURLConnection;
@@ -51,34 +50,20 @@ public class PodSettings {
                         .allMatch(pod -> pod.template().equals(wanted))) {
             return false;
         }
-        Names names = observation.names();
-        StatefulSet set =
-                client.apps()
-                        .statefulSets()
-                        .inNamespace(names.namespace())
-                        .withName(names.cluster())
-                        .get();
+        var objects = new ClusterObjects(client, observation.names());
+        StatefulSet set = objects.statefulSet().get();
         // The set comes first, so that a pod that is created again has the same settings.
         if (set == null
                 || !Observations.template(set.getSpec().getTemplate().getMetadata())
                         .equals(wanted)) {
             return false;
         }
+        PodTemplateSpec template = set.getSpec().getTemplate();
         boolean changed = false;
         for (var address : observation.addresses().entrySet()) {
             if (observation.reports().containsKey(address.getKey())) {
-                Pod pod =
-                        client.pods()
-                                .inNamespace(names.namespace())
-                                .withName(names.pod(address.getKey()))
-                                .get();
-                changed |=
-                        pod != null
-                                && update(
-                                        cluster,
-                                        pod,
-                                        set.getSpec().getTemplate(),
-                                        address.getValue());
+                Pod pod = objects.pod(address.getKey()).get();
+                changed |= pod != null && update(cluster, pod, template, address.getValue());
             }
         }
         return changed;
@@ -159,6 +144,6 @@ public class PodSettings {
                 MemberProperties.OVERRIDES_ANNOTATION, JSON.valueToTree(overrides).toString());
         var metadata = Map.of("uid", pod.getMetadata().getUid(), "annotations", annotations);
         String patch = JSON.valueToTree(Map.of("metadata", metadata)).toString();
-        client.resource(pod).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+        client.resource(pod).patch(KubernetesSteps.MERGE, patch);
     }
 }

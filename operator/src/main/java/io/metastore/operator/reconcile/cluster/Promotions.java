@@ -3,9 +3,6 @@ package io.metastore.operator.reconcile.cluster;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.Mode;
@@ -15,11 +12,13 @@ import io.metastore.operator.manifest.Images;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.Standbys;
 import io.metastore.operator.member.ModeReport;
+import io.metastore.operator.reconcile.ClusterObjects;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.JobState;
 import io.metastore.operator.reconcile.JobTroubles;
 import io.metastore.operator.reconcile.cluster.dependent.PrimarySecret;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,17 +59,13 @@ final class Promotions {
         Promotion wanted = wanted(cluster);
         boolean primary = isPrimary(report) && standbys == 0;
         Names names = Names.of(cluster);
-        Job job = job(names, names.promotionJob()).get();
-        Job abort = job(names, names.abortJob()).get();
+        var objects = new ClusterObjects(client, names);
+        Job job = objects.job(names.promotionJob()).get();
+        Job abort = objects.job(names.abortJob()).get();
         Promotion handled = handled(cluster);
         if (cluster.getSpec().isPaused()) {
-            return new Progress(
-                    handled,
-                    Optional.ofNullable(wanted)
-                            .map(
-                                    any ->
-                                            Finding.unknown(
-                                                    CONDITION, "Paused", "paused by spec.paused")));
+            Finding paused = Finding.unknown(CONDITION, "Paused", "paused by spec.paused");
+            return new Progress(handled, Optional.ofNullable(wanted).map(any -> paused));
         }
         boolean outdated =
                 job != null
@@ -121,12 +116,9 @@ final class Promotions {
                             "Waiting",
                             "waiting for a leader, and for earlier jobs to end"));
         }
-        client.resource(
-                        Standbys.promotion(
-                                cluster,
-                                images.pinnedTo(cluster.getStatus().image()),
-                                PrimarySecret.read(client, cluster).entries()))
-                .create();
+        Images pinned = images.pinnedTo(cluster.getStatus().image());
+        Set<String> entries = PrimarySecret.read(client, cluster).entries();
+        client.resource(Standbys.promotion(cluster, pinned, entries)).create();
         return new Progress(null, running(names.promotionJob(), ""));
     }
 
@@ -221,8 +213,7 @@ final class Promotions {
                             .formatted(troubles.lastWords(abort), name));
         }
         if (switchEnded && isSuspended(abort)) {
-            client.resource(abort)
-                    .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"spec\":{\"suspend\":false}}");
+            client.resource(abort).patch(KubernetesSteps.MERGE, "{\"spec\":{\"suspend\":false}}");
         }
         return Finding.unknown(CONDITION, "Aborting", "job %s undoes the switch".formatted(name));
     }
@@ -238,10 +229,6 @@ final class Promotions {
 
     private static String kind(Job job) {
         return job.getMetadata().getAnnotations().getOrDefault(Standbys.PROMOTION_ANNOTATION, "");
-    }
-
-    private Resource<Job> job(Names names, String name) {
-        return client.batch().v1().jobs().inNamespace(names.namespace()).withName(name);
     }
 
     /** The job then remains until its pod has ended. */

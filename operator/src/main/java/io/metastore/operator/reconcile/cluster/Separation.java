@@ -2,7 +2,6 @@ package io.metastore.operator.reconcile.cluster;
 
 import io.fabric8.kubernetes.api.model.Condition;
 import io.metastore.operator.api.ClientScope;
-import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.TlsSpec;
 import io.metastore.operator.manifest.OwnClients;
@@ -62,9 +61,7 @@ public record Separation(String status, String reason, String message) {
 
     private static Separation afterGrace(MetaStoreCluster cluster, Instant now) {
         Instant end =
-                Optional.ofNullable(cluster.getStatus())
-                        .map(ClusterStatus::conditions)
-                        .flatMap(conditions -> Conditions.find(conditions, OwnClients.CONDITION))
+                Conditions.last(cluster, OwnClients.CONDITION)
                         .filter(condition -> condition.getStatus().equals("False"))
                         .map(Condition::getLastTransitionTime)
                         .map(Instant::parse)

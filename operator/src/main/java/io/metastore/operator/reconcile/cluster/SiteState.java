@@ -29,10 +29,8 @@ record SiteState(
     /** Whether the writes of the primary may be blocked, so that the user waits for news. */
     boolean isSwitching() {
         return findings.stream()
-                .anyMatch(
-                        finding ->
-                                finding.type().equals(Promotions.CONDITION)
-                                        && finding.status().equals("Unknown"));
+                .filter(finding -> finding.type().equals(Promotions.CONDITION))
+                .anyMatch(finding -> finding.status().equals("Unknown"));
     }
 
     SiteState with(Finding other) {

@@ -4,11 +4,10 @@ import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.manifest.Names;
 import io.metastore.operator.manifest.VolumeOwners;
+import io.metastore.operator.reconcile.ClusterObjects;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,7 @@ import java.util.Map;
  */
 @ApplicationScoped
 public class VolumeKeeper {
-    private static final PatchContext MERGE = PatchContext.of(PatchType.JSON_MERGE);
+
     private static final String RETAIN =
             "{\"spec\":{\"persistentVolumeClaimRetentionPolicy\":{\"whenDeleted\":\"Retain\"}}}";
 
@@ -38,31 +37,20 @@ public class VolumeKeeper {
         Names names = Names.of(cluster);
         // First, because the stateful set would take its claims back.
         retainInStatefulSet(names);
-        client
-                .persistentVolumeClaims()
-                .inNamespace(names.namespace())
-                .withLabels(names.selector())
-                .list()
-                .getItems()
-                .stream()
-                .filter(
-                        c ->
-                                Observations.ordinal(c.getMetadata().getName(), names.claims())
-                                        .isPresent())
-                .filter(claim -> claim.getMetadata().getDeletionTimestamp() == null)
-                .forEach(claim -> setOwners(cluster, claim));
+        for (PersistentVolumeClaim claim : new ClusterObjects(client, names).claims()) {
+            if (Observations.ordinal(claim.getMetadata().getName(), names.claims()).isPresent()
+                    && claim.getMetadata().getDeletionTimestamp() == null) {
+                setOwners(cluster, claim);
+            }
+        }
     }
 
     private void retainInStatefulSet(Names names) {
-        var resource =
-                client.apps()
-                        .statefulSets()
-                        .inNamespace(names.namespace())
-                        .withName(names.cluster());
+        var resource = new ClusterObjects(client, names).statefulSet();
         StatefulSet set = resource.get();
         var policy = set == null ? null : set.getSpec().getPersistentVolumeClaimRetentionPolicy();
         if (policy != null && "Delete".equals(policy.getWhenDeleted())) {
-            resource.patch(MERGE, RETAIN);
+            resource.patch(KubernetesSteps.MERGE, RETAIN);
         }
     }
 
@@ -75,6 +63,6 @@ public class VolumeKeeper {
         // With the UID, the patch fails for a newer claim of the same name.
         var metadata = Map.of("uid", claim.getMetadata().getUid(), "ownerReferences", wanted);
         String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", metadata));
-        client.resource(claim).patch(MERGE, patch);
+        client.resource(claim).patch(KubernetesSteps.MERGE, patch);
     }
 }

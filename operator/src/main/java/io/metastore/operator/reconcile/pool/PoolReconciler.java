@@ -92,27 +92,24 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
                                 (now, before) ->
                                         !TenantReconciler.forTenants(now)
                                                 .equals(TenantReconciler.forTenants(before)))
-                        .withSecondaryToPrimaryMapper(
-                                cluster ->
-                                        cluster.getSpec().pool() == null
-                                                ? Set.of()
-                                                : Set.of(
-                                                        new ResourceID(
-                                                                cluster.getSpec().pool(),
-                                                                cluster.getMetadata()
-                                                                        .getNamespace())));
+                        .withSecondaryToPrimaryMapper(PoolReconciler::poolOf);
         return List.of(new InformerEventSource<>(clusters.build(), context));
+    }
+
+    private static Set<ResourceID> poolOf(MetaStoreCluster cluster) {
+        String pool = cluster.getSpec().pool();
+        return pool == null
+                ? Set.of()
+                : Set.of(new ResourceID(pool, cluster.getMetadata().getNamespace()));
     }
 
     @Override
     public UpdateControl<MetaStorePool> reconcile(
             MetaStorePool pool, Context<MetaStorePool> context) {
         List<TenantObstacle> obstacles = new ArrayList<>();
-        pool.wantedClusters()
-                .forEach(
-                        name ->
-                                TenantObstacle.in(() -> apply(pool, name))
-                                        .ifPresent(obstacles::add));
+        for (String name : pool.wantedClusters()) {
+            TenantObstacle.in(() -> apply(pool, name)).ifPresent(obstacles::add);
+        }
         List<PoolStatus.Cluster> responding = new ArrayList<>();
         List<String> silent = new ArrayList<>(pool.wantedClusters());
         for (MetaStoreCluster cluster : clusters(pool)) {
@@ -126,24 +123,17 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
                 TenantObstacle.in(() -> retire(pool, cluster, listing)).ifPresent(obstacles::add);
             }
         }
-        List<Finding> findings =
-                List.of(
-                        silent.isEmpty()
-                                ? Finding.holds(
-                                        TenantPass.READY, "ClustersRespond", "all clusters respond")
-                                : Finding.lacks(
-                                        TenantPass.READY,
-                                        "ClusterUnavailable",
-                                        "no response from %s; see %s"
-                                                .formatted(
-                                                        String.join(", ", silent),
-                                                        obstacles.isEmpty()
-                                                                ? "kubectl get msc"
-                                                                : "the condition Applied")),
-                        obstacles.isEmpty()
-                                ? Finding.holds(
-                                        TenantPass.APPLIED, "Applied", "the pool is as specified")
-                                : obstacles.get(0).as(TenantPass.APPLIED));
+        String hint = obstacles.isEmpty() ? "kubectl get msc" : "the condition Applied";
+        String lack = "no response from %s; see %s".formatted(String.join(", ", silent), hint);
+        Finding ready =
+                silent.isEmpty()
+                        ? Finding.holds(TenantPass.READY, "ClustersRespond", "all clusters respond")
+                        : Finding.lacks(TenantPass.READY, "ClusterUnavailable", lack);
+        Finding applied =
+                obstacles.isEmpty()
+                        ? Finding.holds(TenantPass.APPLIED, "Applied", "the pool is as specified")
+                        : obstacles.get(0).as(TenantPass.APPLIED);
+        List<Finding> findings = List.of(ready, applied);
         List<Condition> before = pool.getStatus() == null ? null : pool.getStatus().conditions();
         findings.stream()
                 .filter(finding -> finding.isNewWarning(before))
@@ -164,21 +154,14 @@ public final class PoolReconciler implements Reconciler<MetaStorePool>, Cleaner<
 
     @Override
     public DeleteControl cleanup(MetaStorePool pool, Context<MetaStorePool> context) {
-        List<TenantObstacle> obstacles =
-                clusters(pool).stream()
-                        .flatMap(
-                                cluster ->
-                                        TenantObstacle.in(
-                                                () -> retire(pool, cluster, listing(cluster)))
-                                                .stream())
-                        .toList();
-        obstacles.forEach(
-                obstacle ->
-                        events.tell(
-                                pool,
-                                "DeletionWaits",
-                                String.valueOf(obstacle.getMessage()),
-                                true));
+        List<TenantObstacle> obstacles = new ArrayList<>();
+        for (MetaStoreCluster cluster : clusters(pool)) {
+            TenantObstacle.in(() -> retire(pool, cluster, listing(cluster)))
+                    .ifPresent(obstacles::add);
+        }
+        for (TenantObstacle obstacle : obstacles) {
+            events.tell(pool, "DeletionWaits", String.valueOf(obstacle.getMessage()), true);
+        }
         return obstacles.isEmpty()
                 ? DeleteControl.defaultDelete()
                 : DeleteControl.noFinalizerRemoval().rescheduleAfter(WHILE_SETTLED);

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.StandbySpec;
 import io.metastore.operator.manifest.TlsSecrets;
+import io.metastore.operator.reconcile.ClusterObjects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,12 +20,7 @@ public record PrimarySecret(Set<String> entries, String user) {
     public static PrimarySecret read(KubernetesClient client, MetaStoreCluster cluster) {
         return Optional.ofNullable(cluster.getSpec().standby())
                 .map(StandbySpec::secretName)
-                .map(
-                        name ->
-                                client.secrets()
-                                        .inNamespace(cluster.getMetadata().getNamespace())
-                                        .withName(name)
-                                        .get())
+                .map(name -> ClusterObjects.of(client, cluster).named(client.secrets(), name).get())
                 .map(PrimarySecret::of)
                 .orElse(new PrimarySecret(Set.of(), ""));
     }
