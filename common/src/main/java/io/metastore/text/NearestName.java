@@ -17,6 +17,11 @@ public final class NearestName {
                 .filter(name -> edits(written, name) <= Math.max(2, written.length() / 3));
     }
 
+    /** The end of a message that suggests the nearest name, after a prefix; empty without one. */
+    public static String hint(String written, Collection<String> names, String prefix) {
+        return of(written, names).map(name -> "; did you mean " + prefix + name + "?").orElse("");
+    }
+
     /** Swapping two neighbours is one edit, because it is one slip of the fingers. */
     private static int edits(String left, String right) {
         int[][] edits = new int[left.length() + 1][right.length() + 1];

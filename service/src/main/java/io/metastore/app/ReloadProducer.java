@@ -6,6 +6,7 @@ import io.metastore.app.reload.LogLevel;
 import io.metastore.app.reload.Reloads;
 import io.metastore.connection.ClientConnections;
 import io.metastore.jdk.Threads;
+import io.metastore.log.LogLine;
 import io.metastore.log.LogOutputs;
 import io.metastore.metrics.Meters;
 import io.metastore.node.Node;
@@ -17,6 +18,8 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Makes what changes the settings of the running member. */
 @Singleton
@@ -38,19 +41,13 @@ final class ReloadProducer {
         // The thread starts with its first task, so most members never have it.
         var thread = new ScheduledThreadPoolExecutor(1, Threads.named("metastore-reload"));
         thread.setRemoveOnCancelPolicy(true);
-        var reloads =
-                new Reloads(
-                        current,
-                        NodeApplication.files(),
-                        new LogLevel(
-                                current.get().logging().level(),
-                                LogOutputs::setLevel,
-                                line -> node.membership().timeline().keep(line),
-                                thread),
-                        next ->
-                                reviewQuota(
-                                        current.get(), next, node.tenant().guards().stateBytes()),
-                        thread);
+        Consumer<LogLine> timeline = line -> node.membership().timeline().keep(line);
+        var level =
+                new LogLevel(
+                        current.get().logging().level(), LogOutputs::setLevel, timeline, thread);
+        Function<NodeConfig, List<String>> review =
+                next -> reviewQuota(current.get(), next, node.tenant().guards().stateBytes());
+        var reloads = new Reloads(current, NodeApplication.files(), level, review, thread);
         reloads.measure(meters);
         return reloads;
     }

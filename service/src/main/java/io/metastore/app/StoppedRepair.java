@@ -133,15 +133,11 @@ public final class StoppedRepair {
                         .toList();
         try (var certificates = MemberCertificates.open(config.security());
                 var calls = new BootstrapClient(certificates.peers(), CONNECT_MILLIS)) {
+            int millis = PeerRequestSender.REPAIR_MILLIS_MAX;
             var inquiry =
                     new RepairInquiry(
                             others,
-                            (peer, request) ->
-                                    MemberIdentity.ask(
-                                            calls,
-                                            peer,
-                                            request,
-                                            PeerRequestSender.REPAIR_MILLIS_MAX),
+                            (peer, request) -> MemberIdentity.ask(calls, peer, request, millis),
                             line -> line.to(LOG),
                             System::nanoTime);
             if (!inquiry.isPossible()) {
@@ -181,18 +177,15 @@ public final class StoppedRepair {
      *     without data
      */
     static Succession succession(DataOwner old, RepairResponse replaced, boolean forceNewCluster) {
-        return Succession.newBuilder()
-                .setUnixSeconds(replaced.getUnixSeconds())
-                .setOwner(
-                        DataOwner.newBuilder()
-                                .setMemberId(replaced.getSuccessorId())
-                                .setJoined(true)
-                                .setLayout(Math.max(old.getLayout(), Level.REPAIR.number()))
-                                .setForcedNewCluster(forceNewCluster)
-                                .setCluster(
-                                        old.getCluster().toBuilder()
-                                                .clearMembers()
-                                                .addAllMembers(replaced.getMembersList())))
-                .build();
+        var cluster = old.getCluster().toBuilder().clearMembers();
+        var owner =
+                DataOwner.newBuilder()
+                        .setMemberId(replaced.getSuccessorId())
+                        .setJoined(true)
+                        .setLayout(Math.max(old.getLayout(), Level.REPAIR.number()))
+                        .setForcedNewCluster(forceNewCluster)
+                        .setCluster(cluster.addAllMembers(replaced.getMembersList()));
+        long second = replaced.getUnixSeconds();
+        return Succession.newBuilder().setUnixSeconds(second).setOwner(owner).build();
     }
 }

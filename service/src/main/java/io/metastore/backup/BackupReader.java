@@ -197,13 +197,13 @@ public final class BackupReader implements StateSource {
 
     /** Passes on the rows of users and roles, as an engine stores them. */
     public void visitAuth(BiConsumer<byte[], byte[]> visitor) {
+        visitAuth(database, visitor);
+    }
+
+    static void visitAuth(BoltReader database, BiConsumer<byte[], byte[]> visitor) {
         for (String name : Buckets.AUTH) {
-            BoltBucket bucket = database.bucket(name);
-            if (bucket != null) {
-                for (BoltCursor rows = bucket.rows(); rows.next(); ) {
-                    visitor.accept(Buckets.concat(name + "/", rows.key()), rows.value());
-                }
-            }
+            database.visit(
+                    name, (key, value) -> visitor.accept(Buckets.concat(name + "/", key), value));
         }
     }
 

@@ -3,8 +3,6 @@ package io.metastore.backup;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.metastore.backup.format.StoredLease;
-import io.metastore.bbolt.BoltBucket;
-import io.metastore.bbolt.BoltCursor;
 import io.metastore.bbolt.BoltReader;
 import io.metastore.feed.Access;
 import io.metastore.feed.BaseEnd;
@@ -16,7 +14,6 @@ import io.metastore.feed.ImportStep;
 import io.metastore.mvcc.CompactionState;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Turns a snapshot into the first copy of a standby. Memory use does not depend on its keys. */
@@ -37,24 +34,20 @@ public final class BaseSteps implements AutoCloseable {
             end.setScheduledCompaction(compaction.scheduled())
                     .setFinishedCompaction(compaction.finished())
                     .setRevision(Math.max(1, compaction.scheduled()));
-            visit(
+            database.visit(
                     Buckets.KEY,
                     (key, value) -> {
                         end.setRevision(Math.max(end.getRevision(), Buckets.mainRevision(key)));
                         bytes += value.length;
                     });
-            visit(TimeBucket.NAME, this::time);
+            database.visit(TimeBucket.NAME, this::time);
             Access.Builder access = end.getAccessBuilder();
-            for (String name : Buckets.AUTH) {
-                visit(
-                        name,
-                        (key, value) ->
-                                access.addRowsBuilder()
-                                        .setKey(
-                                                ByteString.copyFrom(
-                                                        Buckets.concat(name + "/", key)))
-                                        .setValue(ByteString.copyFrom(value)));
-            }
+            BackupReader.visitAuth(
+                    database,
+                    (key, value) ->
+                            access.addRowsBuilder()
+                                    .setKey(ByteString.copyFrom(key))
+                                    .setValue(ByteString.copyFrom(value)));
         } catch (RuntimeException e) {
             database.close();
             throw e;
@@ -66,15 +59,6 @@ public final class BaseSteps implements AutoCloseable {
             end.setTimesThrough(Buckets.number(value));
         } else {
             end.addTimes(ByteString.copyFrom(value));
-        }
-    }
-
-    private void visit(String name, BiConsumer<byte[], byte[]> visitor) {
-        BoltBucket bucket = database.bucket(name);
-        if (bucket != null) {
-            for (BoltCursor rows = bucket.rows(); rows.next(); ) {
-                visitor.accept(rows.key(), rows.value());
-            }
         }
     }
 
@@ -95,19 +79,15 @@ public final class BaseSteps implements AutoCloseable {
     /** Passes on the steps in between. The leases come first, so that the keys can be attached. */
     public void rows(Consumer<ImportStep> receiver) {
         Changes.Builder leases = Changes.newBuilder().setAllLeases(true);
-        visit(Buckets.LEASE, (key, value) -> leases.addLeases(lease(value)));
+        database.visit(Buckets.LEASE, (key, value) -> leases.addLeases(lease(value)));
         IndexBucket.read(database).ifPresent(leases::setIndexes);
         receiver.accept(ImportStep.newBuilder().setChanges(leases).build());
-        BoltBucket history = database.bucket(Buckets.KEY);
-        if (history != null) {
-            for (BoltCursor rows = history.rows(); rows.next(); ) {
-                var row =
-                        HistoryRow.newBuilder()
-                                .setKey(ByteString.copyFrom(rows.key()))
-                                .setValue(ByteString.copyFrom(rows.value()));
-                receiver.accept(ImportStep.newBuilder().setRow(row).build());
-            }
-        }
+        database.visit(Buckets.KEY, (key, value) -> receiver.accept(row(key, value)));
+    }
+
+    private static ImportStep row(byte[] key, byte[] value) {
+        var row = HistoryRow.newBuilder().setKey(ByteString.copyFrom(key));
+        return ImportStep.newBuilder().setRow(row.setValue(ByteString.copyFrom(value))).build();
     }
 
     /** The step that completes the copy. */

@@ -42,13 +42,12 @@ final class IndexBucket {
     }
 
     static void load(BoltReader database, Engine engine) {
-        read(database)
-                .ifPresent(
-                        indexes -> {
-                            try (WriteBatch batch = engine.begin()) {
-                                new IndexStore(engine).replace(batch, indexes);
-                                batch.commit();
-                            }
-                        });
+        IndexList indexes = read(database).orElse(null);
+        if (indexes != null) {
+            try (WriteBatch batch = engine.begin()) {
+                new IndexStore(engine).replace(batch, indexes);
+                batch.commit();
+            }
+        }
     }
 }

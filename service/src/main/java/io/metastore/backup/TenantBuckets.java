@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The tenants in the backup of a cluster, in buckets that etcd ignores. They sort behind all
@@ -100,11 +101,8 @@ final class TenantBuckets {
     static List<Stored> read(BoltReader database) {
         return database.folders().entrySet().stream()
                 .filter(folder -> folder.getKey().startsWith(FOLDER))
-                .map(
-                        folder ->
-                                new Stored(
-                                        read(folder.getValue(), RECORD, TenantRecord.parser()),
-                                        folder.getValue()))
+                .map(Map.Entry::getValue)
+                .map(folder -> new Stored(read(folder, RECORD, TenantRecord.parser()), folder))
                 .toList();
     }
 

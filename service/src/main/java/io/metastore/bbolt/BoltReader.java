@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +90,16 @@ public final class BoltReader implements AutoCloseable {
             }
         }
         return null;
+    }
+
+    /** Passes on the keys and values of a bucket, if there is one. */
+    public void visit(String name, BiConsumer<byte[], byte[]> visitor) {
+        BoltBucket bucket = bucket(name);
+        if (bucket != null) {
+            for (BoltCursor rows = bucket.rows(); rows.next(); ) {
+                visitor.accept(rows.key(), rows.value());
+            }
+        }
     }
 
     @Override

@@ -59,6 +59,6 @@ final class LagEvents {
     }
 
     private LogLine line(LogLine line, long id) {
-        return line.fact("member", names.of(id)).fact("member-id", Long.toHexString(id));
+        return line.member(names.of(id), id);
     }
 }

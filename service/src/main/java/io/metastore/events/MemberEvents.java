@@ -84,9 +84,6 @@ final class MemberEvents {
 
     private LogLine line(Member member, String text) {
         String name = names.of(member.getID());
-        return LogLine.info(name + text)
-                .fact("member", name)
-                .fact("member-id", Long.toHexString(member.getID()))
-                .event("member-changed");
+        return LogLine.info(name + text).member(name, member.getID()).event("member-changed");
     }
 }

@@ -60,7 +60,7 @@ final class ReachEvents {
                     line.fact("since", reach.since().time())
                             .event(reach.isMet() ? "member-down" : "member-missing");
         }
-        return line.fact("member", name).fact("member-id", Long.toHexString(other.getID()));
+        return line.member(name, other.getID());
     }
 
     /** The members that are unreachable according to the log. */

@@ -32,11 +32,11 @@ import io.metastore.api.admin.VersionResponse;
 import io.metastore.input.InvalidInputException;
 import io.metastore.node.Node;
 import io.metastore.node.Tenant;
+import io.metastore.node.access.Caller;
 import io.metastore.node.browse.BrowseService;
 import io.metastore.node.browse.TimeService;
 import io.metastore.node.index.IndexService;
 import io.metastore.node.maintenance.BackupReports;
-import io.metastore.node.runtime.Failures;
 import io.metastore.node.standby.StandbyRejectedException;
 import io.metastore.node.standby.StandbyService;
 import io.metastore.node.top.SpaceService;
@@ -46,8 +46,8 @@ import io.metastore.node.upgrade.UpgradeService;
 import io.quarkus.grpc.GrpcService;
 import io.smallrye.mutiny.Uni;
 import jakarta.inject.Inject;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +95,7 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
 
     @Override
     public Uni<IndexResponse> addIndex(AddIndexRequest request) {
-        return calls.unary(request, (asked, caller) -> checked(indexes.add(asked, caller)));
+        return checked(request, indexes::add);
     }
 
     @Override
@@ -115,21 +115,17 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
 
     @Override
     public Uni<FinishUpgradeResponse> finishUpgrade(FinishUpgradeRequest request) {
-        return calls.unary(
-                request,
-                (finish, caller) ->
-                        upgrades.finish(finish, caller)
-                                .exceptionallyCompose(AdminGrpcService::withStatus));
+        return rejectable(request, UpgradeRejectedException.class, upgrades::finish);
     }
 
     @Override
     public Uni<TopResponse> top(TopRequest request) {
-        return calls.unary(request, (asked, caller) -> checked(top.top(asked, caller)));
+        return checked(request, top::top);
     }
 
     @Override
     public Uni<SpaceResponse> topSpace(SpaceRequest request) {
-        return calls.unary(request, (asked, caller) -> checked(space.space(asked, caller)));
+        return checked(request, space::space);
     }
 
     @Override
@@ -149,20 +145,12 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
 
     @Override
     public Uni<StandbyStatusResponse> changeMode(ChangeModeRequest request) {
-        return calls.unary(
-                request,
-                (change, caller) ->
-                        standby.changeMode(change, caller)
-                                .exceptionallyCompose(AdminGrpcService::withStatus));
+        return rejectable(request, StandbyRejectedException.class, standby::changeMode);
     }
 
     @Override
     public Uni<StandbyStatusResponse> importChanges(ImportRequest request) {
-        return calls.unary(
-                request,
-                (part, caller) ->
-                        standby.importChanges(part, caller)
-                                .exceptionallyCompose(AdminGrpcService::withStatus));
+        return rejectable(request, StandbyRejectedException.class, standby::importChanges);
     }
 
     @Override
@@ -179,25 +167,16 @@ public final class AdminGrpcService extends MutinyAdminGrpc.AdminImplBase {
     }
 
     /** Gives the rejection of a request's arguments its status. */
-    private static <T> CompletionStage<T> checked(CompletionStage<T> response) {
-        return response.exceptionallyCompose(
-                failure ->
-                        CompletableFuture.failedStage(
-                                Failures.cause(failure) instanceof InvalidInputException invalid
-                                        ? Status.INVALID_ARGUMENT
-                                                .withDescription(invalid.getMessage())
-                                                .asRuntimeException()
-                                        : failure));
+    private <Q, A> Uni<A> checked(Q request, BiFunction<Q, Caller, CompletionStage<A>> operation) {
+        var invalid = InvalidInputException.class;
+        return calls.unary(request, Calls.showing(invalid, Status.INVALID_ARGUMENT, operation));
     }
 
-    private static <T> CompletionStage<T> withStatus(Throwable failure) {
-        Throwable cause = Failures.cause(failure);
-        return CompletableFuture.failedStage(
-                cause instanceof UpgradeRejectedException
-                                || cause instanceof StandbyRejectedException
-                        ? Status.FAILED_PRECONDITION
-                                .withDescription(cause.getMessage())
-                                .asRuntimeException()
-                        : failure);
+    private <Q, A> Uni<A> rejectable(
+            Q request,
+            Class<? extends RuntimeException> rejection,
+            BiFunction<Q, Caller, CompletionStage<A>> operation) {
+        return calls.unary(
+                request, Calls.showing(rejection, Status.FAILED_PRECONDITION, operation));
     }
 }

@@ -74,6 +74,21 @@ final class Calls {
                 .transform(Calls::status);
     }
 
+    /** The same operation, which shows one kind of failure with a status and its own message. */
+    static <Q, A> BiFunction<Q, Caller, CompletionStage<A>> showing(
+            Class<? extends RuntimeException> kind,
+            Status status,
+            BiFunction<Q, Caller, CompletionStage<A>> operation) {
+        Function<Throwable, CompletionStage<A>> shown =
+                failure -> {
+                    Throwable cause = Failures.cause(failure);
+                    Status described = status.withDescription(cause.getMessage());
+                    return CompletableFuture.failedStage(
+                            kind.isInstance(cause) ? described.asRuntimeException() : failure);
+                };
+        return (request, caller) -> operation.apply(request, caller).exceptionallyCompose(shown);
+    }
+
     /** Sends the result of an operation. */
     static <A> void answer(StreamObserver<A> observer, Supplier<CompletionStage<A>> operation) {
         operation

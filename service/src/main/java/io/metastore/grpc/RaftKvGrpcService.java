@@ -21,10 +21,8 @@ import io.metastore.node.access.Caller;
 import io.metastore.node.kv.RequestIdInUseException;
 import io.metastore.node.raftkv.NodeFacts;
 import io.metastore.node.raftkv.RaftKvService;
-import io.metastore.node.runtime.Failures;
 import io.quarkus.grpc.GrpcService;
 import jakarta.inject.Inject;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
@@ -85,18 +83,6 @@ public final class RaftKvGrpcService extends RaftKVServiceGrpc.RaftKVServiceImpl
     /** An id that belongs to another request is an error that etcd does not know. */
     private static <Q, A> BiFunction<Q, Caller, CompletionStage<A>> named(
             BiFunction<Q, Caller, CompletionStage<A>> write) {
-        return (request, caller) ->
-                write.apply(request, caller)
-                        .exceptionallyCompose(
-                                failure -> CompletableFuture.failedFuture(shown(failure)));
-    }
-
-    private static Throwable shown(Throwable failure) {
-        Throwable cause = Failures.cause(failure);
-        return cause instanceof RequestIdInUseException
-                ? Status.FAILED_PRECONDITION
-                        .withDescription(cause.getMessage())
-                        .asRuntimeException()
-                : cause;
+        return Calls.showing(RequestIdInUseException.class, Status.FAILED_PRECONDITION, write);
     }
 }

@@ -9,12 +9,10 @@ import io.metastore.api.admin.MutinySettingsGrpc;
 import io.metastore.api.admin.ReloadSettingsRequest;
 import io.metastore.api.admin.ReloadSettingsResponse;
 import io.metastore.node.access.Caller;
-import io.metastore.node.runtime.Failures;
 import io.metastore.node.settings.SettingsRejectedException;
 import io.metastore.node.settings.SettingsService;
 import io.quarkus.grpc.GrpcService;
 import io.smallrye.mutiny.Uni;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
@@ -45,20 +43,7 @@ public final class SettingsGrpcService extends MutinySettingsGrpc.SettingsImplBa
     }
 
     private <Q, A> Uni<A> unary(Q request, BiFunction<Q, Caller, CompletionStage<A>> operation) {
-        return calls.unary(
-                request,
-                (same, caller) ->
-                        operation
-                                .apply(same, caller)
-                                .exceptionallyCompose(SettingsGrpcService::withStatus));
-    }
-
-    private static <T> CompletionStage<T> withStatus(Throwable failure) {
-        return CompletableFuture.failedStage(
-                Failures.cause(failure) instanceof SettingsRejectedException rejected
-                        ? Status.FAILED_PRECONDITION
-                                .withDescription(rejected.getMessage())
-                                .asRuntimeException()
-                        : failure);
+        var rejected = SettingsRejectedException.class;
+        return calls.unary(request, Calls.showing(rejected, Status.FAILED_PRECONDITION, operation));
     }
 }

@@ -54,6 +54,11 @@ public record LogLine(
         return fact(EVENT, kind);
     }
 
+    /** Adds the name and the id of the member that the sentence is about. */
+    public LogLine member(String name, long id) {
+        return fact("member", name).fact("member-id", Long.toHexString(id));
+    }
+
     private static Map<String, Object> with(Map<String, Object> map, String name, Object value) {
         Map<String, Object> more = new LinkedHashMap<>(map);
         more.put(name, value);

@@ -2,7 +2,6 @@ package io.metastore.mvcc;
 
 import io.metastore.engine.Engine;
 import io.metastore.engine.EngineException;
-import io.metastore.engine.Keyspace;
 import io.metastore.engine.WriteBatch;
 import io.metastore.mvcc.row.ChangeKind;
 import io.metastore.mvcc.row.HistoryKey;
@@ -85,16 +84,8 @@ public final class HistoryLoader implements AutoCloseable {
     }
 
     private void write(byte[] historyKey, Revision revision, byte[] userKey, byte[] record) {
-        WriteBatch open = open();
-        ChangeKind kind = HistoryKey.kind(historyKey);
         byte[] indexKey = IndexKey.of(userKey, revision.main(), revision.sub());
-        open.put(Keyspace.HISTORY, historyKey, record);
-        open.put(Keyspace.INDEX, indexKey, kind.row());
-        if (kind == ChangeKind.TOMBSTONE) {
-            open.delete(Keyspace.LATEST, userKey);
-        } else if (userKey.length > 0) {
-            open.putShared(userKey, historyKey, record);
-        }
+        HistoryRows.put(open(), historyKey, indexKey, userKey, record);
         batchRows++;
         batchBytes += historyKey.length + record.length + indexKey.length;
         if (batchRows >= BATCH_ROWS_MAX || batchBytes >= BATCH_BYTES_MAX) {

@@ -30,12 +30,7 @@ final class DataChecks {
                         node.leadership(),
                         new AutoRepair.Parts(
                                 node.proposals(),
-                                () ->
-                                        Stream.concat(
-                                                        Stream.of(hashes),
-                                                        ofTenants().stream()
-                                                                .map(Verification.Checks::hashes))
-                                                .toList(),
+                                () -> withTenants(hashes),
                                 node.stores.level()::current),
                         node.environment);
         verification =
@@ -47,6 +42,11 @@ final class DataChecks {
                         node.environment);
         verification.includeTenants(this::ofTenants);
         node.tenants().onChange(this::forget);
+    }
+
+    private List<ClusterHashes> withTenants(ClusterHashes own) {
+        var others = ofTenants().stream().map(Verification.Checks::hashes);
+        return Stream.concat(Stream.of(own), others).toList();
     }
 
     private synchronized void forget(Tenant removed) {
@@ -63,7 +63,7 @@ final class DataChecks {
     }
 
     private synchronized List<Verification.Checks> ofTenants() {
-        return node.tenants().all().stream().map(tenant -> checksOf(tenant)).toList();
+        return node.tenants().all().stream().map(this::checksOf).toList();
     }
 
     private Verification.Checks checksOf(Tenant tenant) {

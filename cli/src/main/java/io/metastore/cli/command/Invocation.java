@@ -3,6 +3,7 @@ package io.metastore.cli.command;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.Member;
 import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
@@ -139,6 +140,12 @@ public final class Invocation implements AutoCloseable {
         return client().stub(KVGrpc::newBlockingStub);
     }
 
+    /** The members of the cluster, as the connected member knows them. */
+    public List<Member> members(boolean linearizable) {
+        var request = MemberListRequest.newBuilder().setLinearizable(linearizable).build();
+        return client().stub(ClusterGrpc::newBlockingStub).memberList(request).getMembersList();
+    }
+
     /** A connection to one particular member. The caller closes it. */
     public Client connectTo(String endpoint) {
         return Client.open(arguments.with("endpoints", endpoint), credentials());
@@ -161,11 +168,7 @@ public final class Invocation implements AutoCloseable {
     public List<String> allEndpoints() {
         try {
             List<String> urls =
-                    client()
-                            .stub(ClusterGrpc::newBlockingStub)
-                            .memberList(MemberListRequest.getDefaultInstance())
-                            .getMembersList()
-                            .stream()
+                    members(false).stream()
                             .flatMap(member -> member.getClientURLsList().stream())
                             .toList();
             return urls.isEmpty() ? endpoints() : urls;

@@ -116,10 +116,7 @@ public final class Arguments {
         if (!tool) {
             return new CommandFailure("unknown flag: --" + name);
         }
-        String meant =
-                NearestName.of(name, flags.keySet())
-                        .map("; did you mean --%s?"::formatted)
-                        .orElse("");
+        String meant = NearestName.hint(name, flags.keySet(), "--");
         return CommandFailure.arguments("unknown flag \"--%s\"%s".formatted(name, meant));
     }
 

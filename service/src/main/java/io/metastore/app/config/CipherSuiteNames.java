@@ -54,10 +54,7 @@ public final class CipherSuiteNames {
     private static void check(String suite) {
         List<String> supported = CipherSuites.supported();
         if (!supported.contains(suite)) {
-            String nearest =
-                    NearestName.of(suite, supported)
-                            .map("; did you mean %s?"::formatted)
-                            .orElse("");
+            String nearest = NearestName.hint(suite, supported, "");
             throw new SettingException(
                     "cipher-suites: unexpected TLS cipher suite \"%s\"%s"
                             .formatted(suite, nearest));

@@ -65,8 +65,7 @@ public final class FeatureGates {
 
     private static void checkName(String name, String origin) {
         if (!KNOWN.contains(name)) {
-            String nearest =
-                    NearestName.of(name, KNOWN).map("; did you mean %s?"::formatted).orElse("");
+            String nearest = NearestName.hint(name, KNOWN, "");
             throw new SettingException(
                     "feature-gates: unrecognized feature gate %s (from %s)%s"
                             .formatted(name, origin, nearest));

@@ -105,10 +105,7 @@ final class ConfigFile {
     /** Only a warning, as in etcd, whose own sample contains obsolete keys. */
     private String unknown(String key) {
         var names = SettingsTable.all().stream().map(Setting::name).toList();
-        String nearest =
-                NearestName.of(key.substring(key.lastIndexOf('.') + 1), names)
-                        .map("; did you mean %s?"::formatted)
-                        .orElse("");
+        String nearest = NearestName.hint(key.substring(key.lastIndexOf('.') + 1), names, "");
         return "%s: ignoring unknown key %s%s".formatted(file, key, nearest);
     }
 }

@@ -69,8 +69,7 @@ final class Flags {
 
     private static SettingException unknown(String name) {
         var names = SettingsTable.all().stream().map(Setting::name).toList();
-        String nearest =
-                NearestName.of(name, names).map("; did you mean --%s?"::formatted).orElse("");
+        String nearest = NearestName.hint(name, names, "--");
         return new SettingException(
                 "unknown flag --%s%s (see metastore server --help)".formatted(name, nearest));
     }

@@ -30,14 +30,13 @@ final class Overrides {
     static SettingSource of(Map<String, String> values) {
         Map<String, GivenSetting> given = new LinkedHashMap<>();
         values.forEach(
-                (name, text) -> {
-                    Setting setting =
-                            SettingsTable.find(name)
-                                    .orElseThrow(
-                                            () -> new SettingException("unknown setting " + name));
-                    given.put(name, GivenSetting.of(setting, text, "the request"));
-                });
+                (name, text) -> given.put(name, GivenSetting.of(known(name), text, "the request")));
         return reloadable(new SettingSource(given, List.of()));
+    }
+
+    private static Setting known(String name) {
+        return SettingsTable.find(name)
+                .orElseThrow(() -> new SettingException("unknown setting " + name));
     }
 
     private static SettingSource reloadable(SettingSource source) {

@@ -93,10 +93,7 @@ final class Variables {
     }
 
     private static SettingException unknown(String variable, Map<String, Setting> settings) {
-        String nearest =
-                NearestName.of(variable, settings.keySet())
-                        .map("; did you mean %s?"::formatted)
-                        .orElse("");
+        String nearest = NearestName.hint(variable, settings.keySet(), "");
         return new SettingException(
                 "unknown environment variable %s%s".formatted(variable, nearest));
     }

@@ -97,14 +97,10 @@ final class TrainingLoad {
         if (!tls) {
             return builder.usePlaintext().build();
         }
-        return builder.sslContext(
-                        GrpcSslContexts.forClient()
-                                .trustManager(new File(member.file("ca.crt")))
-                                .keyManager(
-                                        new File(member.file("member.crt")),
-                                        new File(member.file("member.key")))
-                                .build())
-                .build();
+        var context = GrpcSslContexts.forClient().trustManager(new File(member.file("ca.crt")));
+        context.keyManager(
+                new File(member.file("member.crt")), new File(member.file("member.key")));
+        return builder.sslContext(context.build()).build();
     }
 
     private KVGrpc.KVBlockingStub keys() {

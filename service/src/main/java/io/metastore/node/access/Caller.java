@@ -237,6 +237,11 @@ public final class Caller implements Executor {
         return permitted(request, PermissionCheck::root, operation);
     }
 
+    /** Runs a change that needs the role root. */
+    public <T> CompletionStage<T> asRoot(Message request, Supplier<CompletionStage<T>> change) {
+        return changing(request, PermissionCheck::root, change);
+    }
+
     /** Runs an operation that changes nothing, shows no values, and is also for observers. */
     public <T> CompletionStage<T> observing(
             Message request, Supplier<CompletionStage<T>> operation) {

@@ -257,9 +257,7 @@ public final class AuthService {
         Function<Command.Builder, CompletionStage<Message>> submit =
                 ready ->
                         proposals.submit(caller.authored(ready), caller.executor(), caller.trace());
-        return caller.changing(
-                request,
-                PermissionCheck::root,
-                () -> command.get().thenCompose(submit).thenApply(type::cast));
+        return caller.asRoot(
+                request, () -> command.get().thenCompose(submit).thenApply(type::cast));
     }
 }

@@ -153,7 +153,7 @@ public final class SignIn implements Authenticator {
                         executor);
     }
 
-    private static Principal principal(Account account) {
+    static Principal principal(Account account) {
         return new Principal(
                 Author.newBuilder()
                         .setUser(account.user().getName().toStringUtf8())

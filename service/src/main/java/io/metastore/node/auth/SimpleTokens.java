@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
 import io.metastore.auth.Account;
 import io.metastore.auth.AuthState;
-import io.metastore.command.Author;
 import io.metastore.node.access.Principal;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -128,12 +127,7 @@ final class SimpleTokens implements Tokens {
 
         private Session(ByteString id, Account account, ByteString key, long usedMillis) {
             this.id = id;
-            this.principal =
-                    new Principal(
-                            Author.newBuilder()
-                                    .setUser(account.user().getName().toStringUtf8())
-                                    .setCredential(account.credential())
-                                    .build());
+            this.principal = SignIn.principal(account);
             this.key = key;
             this.usedMillis = usedMillis;
             this.sharedMillis = usedMillis;

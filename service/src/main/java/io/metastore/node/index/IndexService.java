@@ -7,7 +7,6 @@ import io.metastore.api.admin.IndexResponse;
 import io.metastore.api.admin.ListIndexesRequest;
 import io.metastore.api.admin.ListIndexesResponse;
 import io.metastore.api.admin.RemoveIndexRequest;
-import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
 import io.metastore.command.IndexChange;
 import io.metastore.input.InvalidInputException;
@@ -46,8 +45,7 @@ public final class IndexService {
 
     /** The members build the index afterwards. */
     public CompletionStage<IndexResponse> add(AddIndexRequest request, Caller caller) {
-        return caller.changing(
-                request, PermissionCheck::root, () -> proposeAdding(request, caller));
+        return caller.asRoot(request, () -> proposeAdding(request, caller));
     }
 
     private CompletionStage<IndexResponse> proposeAdding(AddIndexRequest request, Caller caller) {
@@ -76,8 +74,7 @@ public final class IndexService {
     }
 
     public CompletionStage<IndexResponse> remove(RemoveIndexRequest request, Caller caller) {
-        return caller.changing(
-                request, PermissionCheck::root, () -> proposeRemoval(request, caller));
+        return caller.asRoot(request, () -> proposeRemoval(request, caller));
     }
 
     private CompletionStage<IndexResponse> proposeRemoval(

@@ -3,7 +3,6 @@ package io.metastore.node.maintenance;
 import io.metastore.api.EtcdError;
 import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.SnapshotRequest;
-import io.metastore.auth.PermissionCheck;
 import io.metastore.engine.Engine;
 import io.metastore.node.access.Caller;
 import java.util.concurrent.CompletableFuture;
@@ -88,10 +87,8 @@ public final class BackupService {
      */
     public CompletionStage<BackupStream> open(
             SnapshotRequest request, boolean alone, Caller caller, Runnable available) {
-        return caller.changing(
-                request,
-                PermissionCheck::root,
-                () -> CompletableFuture.completedFuture(open(alone, caller, available)));
+        return caller.asRoot(
+                request, () -> CompletableFuture.completedFuture(open(alone, caller, available)));
     }
 
     /** The backups that were sent to their end since the process started. */

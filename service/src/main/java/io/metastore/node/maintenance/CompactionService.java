@@ -2,7 +2,6 @@ package io.metastore.node.maintenance;
 
 import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.api.etcdserverpb.CompactionResponse;
-import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
 import io.metastore.node.access.Caller;
 import io.metastore.node.admission.Admission;
@@ -30,7 +29,7 @@ public final class CompactionService {
         Supplier<CompletionStage<CompactionResponse>> write = () -> propose(request, caller);
         return admission
                 .admit(0, caller.executor())
-                .thenCompose(admitted -> caller.changing(request, PermissionCheck::root, write));
+                .thenCompose(admitted -> caller.asRoot(request, write));
     }
 
     private CompletionStage<CompactionResponse> propose(CompactionRequest request, Caller caller) {

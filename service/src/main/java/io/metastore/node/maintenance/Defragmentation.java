@@ -2,7 +2,6 @@ package io.metastore.node.maintenance;
 
 import io.metastore.api.etcdserverpb.DefragmentRequest;
 import io.metastore.api.etcdserverpb.DefragmentResponse;
-import io.metastore.auth.PermissionCheck;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.node.access.Caller;
 import java.util.concurrent.CompletableFuture;
@@ -60,9 +59,8 @@ public final class Defragmentation {
     /** Completes on the executor when the space is released. As in etcd, there is no header. */
     public CompletionStage<DefragmentResponse> defragment(
             DefragmentRequest request, Caller caller) {
-        return caller.changing(
+        return caller.asRoot(
                 request,
-                PermissionCheck::root,
                 () ->
                         run().thenApplyAsync(
                                         done -> DefragmentResponse.getDefaultInstance(),

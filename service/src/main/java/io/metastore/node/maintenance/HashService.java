@@ -6,7 +6,6 @@ import io.metastore.api.etcdserverpb.HashKVRequest;
 import io.metastore.api.etcdserverpb.HashKVResponse;
 import io.metastore.api.etcdserverpb.HashRequest;
 import io.metastore.api.etcdserverpb.HashResponse;
-import io.metastore.auth.PermissionCheck;
 import io.metastore.metrics.Buckets;
 import io.metastore.mvcc.hash.HashAnswer;
 import io.metastore.mvcc.hash.StoreHash;
@@ -77,9 +76,8 @@ public final class HashService {
 
     /** The hash of the history at a revision, the same number as etcd's. */
     public CompletionStage<HashKVResponse> hashKv(HashKVRequest request, Caller caller) {
-        return caller.permitted(
+        return caller.administering(
                 request,
-                PermissionCheck::root,
                 () ->
                         compute(() -> hasher.at(request.getRevision()), historyHashes)
                                 .thenApplyAsync(this::response, caller.executor()));
@@ -87,9 +85,8 @@ public final class HashService {
 
     /** The hash of the whole replicated state. */
     public CompletionStage<HashResponse> hash(HashRequest request, Caller caller) {
-        return caller.permitted(
+        return caller.administering(
                 request,
-                PermissionCheck::root,
                 () ->
                         compute(hasher::ofState, stateHashes)
                                 .thenApplyAsync(this::stateResponse, caller.executor()));

@@ -57,7 +57,7 @@ public final class MaintenanceEvents {
     }
 
     private void add(String kind, String text) {
-        LogLine line = LogLine.info(self.name() + text).fact("member", self.name());
-        timeline.add(line.fact("member-id", Long.toHexString(self.memberId())).event(kind));
+        LogLine line = LogLine.info(self.name() + text).member(self.name(), self.memberId());
+        timeline.add(line.event(kind));
     }
 }

@@ -121,14 +121,13 @@ public final class MaintenanceService {
                 () -> space.alarms().submit(request, caller.executor());
         return request.getAction() == AlarmAction.GET
                 ? caller.permitted(request, PermissionCheck::signedIn, submission)
-                : caller.changing(request, PermissionCheck::root, submission);
+                : caller.asRoot(request, submission);
     }
 
     /** Refuses a downgrade, because there is no version to go back to. */
     public CompletionStage<DowngradeResponse> downgrade(DowngradeRequest request, Caller caller) {
-        return caller.permitted(
+        return caller.administering(
                 request,
-                PermissionCheck::root,
                 () ->
                         CompletableFuture.completedFuture(
                                 Downgrades.answer(request).setHeader(headers.current()).build()));

@@ -121,19 +121,13 @@ public final class ClusterService {
 
     /** Adds a member, which is to be started afterwards. It votes when it has caught up. */
     public CompletionStage<MemberAddResponse> memberAdd(MemberAddRequest request, Caller caller) {
-        return caller.changing(
-                        request,
-                        PermissionCheck::root,
-                        () -> changes.add(request, caller.executor()))
+        return caller.asRoot(request, () -> changes.add(request, caller.executor()))
                 .thenApply(response -> response.toBuilder().setHeader(headers.apply(0)).build());
     }
 
     public CompletionStage<MemberRemoveResponse> memberRemove(
             MemberRemoveRequest request, Caller caller) {
-        return caller.changing(
-                        request,
-                        PermissionCheck::root,
-                        () -> changes.remove(request.getID(), caller.executor()))
+        return caller.asRoot(request, () -> changes.remove(request.getID(), caller.executor()))
                 .thenApplyAsync(
                         response -> response.toBuilder().setHeader(headers.apply(0)).build(),
                         caller.executor());
@@ -142,20 +136,14 @@ public final class ClusterService {
     /** Gives a member other peer URLs. It is to be restarted there afterwards. */
     public CompletionStage<MemberUpdateResponse> memberUpdate(
             MemberUpdateRequest request, Caller caller) {
-        return caller.changing(
-                        request,
-                        PermissionCheck::root,
-                        () -> changes.update(request, caller.executor()))
+        return caller.asRoot(request, () -> changes.update(request, caller.executor()))
                 .thenApply(response -> response.toBuilder().setHeader(headers.apply(0)).build());
     }
 
     /** Makes a learner that has caught up a voter. */
     public CompletionStage<MemberPromoteResponse> memberPromote(
             MemberPromoteRequest request, Caller caller) {
-        return caller.changing(
-                        request,
-                        PermissionCheck::root,
-                        () -> promotion.promote(request.getID(), caller.executor()))
+        return caller.asRoot(request, () -> promotion.promote(request.getID(), caller.executor()))
                 .thenApplyAsync(
                         response -> response.toBuilder().setHeader(headers.apply(0)).build(),
                         caller.executor());

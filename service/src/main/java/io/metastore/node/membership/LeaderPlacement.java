@@ -188,10 +188,7 @@ public final class LeaderPlacement {
     private void log(LogLine line, Member voter) {
         environment
                 .events()
-                .happened(
-                        line.fact("member", voter.getName())
-                                .fact("member-id", Long.toHexString(voter.getID()))
-                                .event("handover"));
+                .happened(line.member(voter.getName(), voter.getID()).event("handover"));
     }
 
     private int priority(long id) {

@@ -3,7 +3,6 @@ package io.metastore.node.membership;
 import io.metastore.api.EtcdError;
 import io.metastore.api.etcdserverpb.MoveLeaderRequest;
 import io.metastore.api.etcdserverpb.MoveLeaderResponse;
-import io.metastore.auth.PermissionCheck;
 import io.metastore.node.access.Caller;
 import io.metastore.node.replication.Leadership;
 import io.metastore.node.runtime.TaskScheduler;
@@ -44,8 +43,7 @@ public final class LeadershipTransfer {
      * Completes when the other member leads; fails with NOT_LEADER unless this member leads now.
      */
     public CompletionStage<MoveLeaderResponse> move(MoveLeaderRequest request, Caller caller) {
-        return caller.changing(
-                request, PermissionCheck::root, () -> move(request, caller.executor()));
+        return caller.asRoot(request, () -> move(request, caller.executor()));
     }
 
     private CompletionStage<MoveLeaderResponse> move(MoveLeaderRequest request, Executor executor) {

@@ -119,13 +119,8 @@ public final class StepAside {
         String text =
                 "this member hands the leadership over to %s, because %s"
                         .formatted(successor.getName(), health.troubles().get(0));
-        environment
-                .events()
-                .happened(
-                        LogLine.warn(text)
-                                .fact("member", successor.getName())
-                                .fact("member-id", Long.toHexString(successor.getID()))
-                                .event("handover"));
+        LogLine line = LogLine.warn(text).member(successor.getName(), successor.getID());
+        environment.events().happened(line.event("handover"));
         return true;
     }
 

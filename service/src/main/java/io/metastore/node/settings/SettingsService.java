@@ -7,7 +7,6 @@ import io.metastore.api.admin.LogLevelResponse;
 import io.metastore.api.admin.ReloadSettingsRequest;
 import io.metastore.api.admin.ReloadSettingsResponse;
 import io.metastore.api.etcdserverpb.StatusRequest;
-import io.metastore.auth.PermissionCheck;
 import io.metastore.node.access.Caller;
 import io.metastore.node.runtime.Failures;
 import java.util.Map;
@@ -32,8 +31,7 @@ public final class SettingsService {
 
     public CompletionStage<ReloadSettingsResponse> reload(
             ReloadSettingsRequest request, Caller caller) {
-        return caller.changing(
-                request, PermissionCheck::root, () -> returned(settings.reload(), caller));
+        return caller.asRoot(request, () -> returned(settings.reload(), caller));
     }
 
     public CompletionStage<CheckOverridesResponse> check(
@@ -54,7 +52,7 @@ public final class SettingsService {
                                                 settings.logLevel(request)));
         return request.getLogLevel().isEmpty()
                 ? caller.observing(request, operation)
-                : caller.changing(request, PermissionCheck::root, operation);
+                : caller.asRoot(request, operation);
     }
 
     /** The caller expects failures on its executor, too. */

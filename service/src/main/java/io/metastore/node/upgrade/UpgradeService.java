@@ -164,9 +164,8 @@ public final class UpgradeService {
     /** Fails with {@link UpgradeRejectedException} unless all members can follow. */
     public CompletionStage<FinishUpgradeResponse> finish(
             FinishUpgradeRequest request, Caller caller) {
-        return caller.changing(
+        return caller.asRoot(
                 request,
-                PermissionCheck::root,
                 () -> survey().thenComposeAsync(all -> finish(all, caller), caller.executor()));
     }
 

@@ -32,11 +32,7 @@ public final class AuthenticationResource {
     @Operation(summary = "Whether clients must sign in.")
     public Uni<AtRevision<Authentication>> getAuthentication(@Context Call call) {
         return uni(service(call).status(AuthStatusRequest.getDefaultInstance(), call.caller()))
-                .map(
-                        status ->
-                                AtRevision.of(
-                                        status.getHeader(),
-                                        new Authentication(status.getEnabled())));
+                .map(now -> AtRevision.of(now.getHeader(), new Authentication(now.getEnabled())));
     }
 
     /** Responds from the change itself, because the next request may need a sign-in. */

@@ -66,8 +66,11 @@ public final class RoleResource {
     }
 
     private static RolePermissions shown(Role role) {
-        return new RolePermissions(
-                role.getName().toStringUtf8(), Granted.of(role.getKeyPermissionList()));
+        return shown(role.getName().toStringUtf8(), role.getKeyPermissionList());
+    }
+
+    private static RolePermissions shown(String name, List<Permission> permissions) {
+        return new RolePermissions(name, Granted.of(permissions));
     }
 
     @POST
@@ -86,11 +89,7 @@ public final class RoleResource {
             @PathParam("name") String name, @Context Call call) {
         var request = AuthRoleGetRequest.newBuilder().setRole(name).build();
         return uni(service(call).roleGet(request, call.caller()))
-                .map(
-                        role ->
-                                AtRevision.of(
-                                        role.getHeader(),
-                                        new RolePermissions(name, Granted.of(role.getPermList()))));
+                .map(role -> AtRevision.of(role.getHeader(), shown(name, role.getPermList())));
     }
 
     @DELETE

@@ -16,20 +16,16 @@ import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.exchange.Reply;
-import io.metastore.rest.json.BytesFormat;
 import io.metastore.rest.json.EntryJson;
-import io.metastore.rest.json.JsonContent;
 import io.metastore.rest.list.Position;
 import io.metastore.rest.problem.ProblemCode;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 
 /** History, changes and searches. Event loop. */
 public final class BrowseEndpoints {
-    private static final int OK = 200;
 
     private final BrowseService browse;
 
@@ -61,19 +57,16 @@ public final class BrowseEndpoints {
     }
 
     private static Reply history(KeyHistory history, EntryJson entries) {
-        return new JsonReply(
-                OK,
+        return JsonReply.object(
                 history.revision(),
                 ChangeJson.size(history.changes()),
-                JsonContent.object(
-                        json -> {
-                            new ChangeJson(entries).changes(json, history.changes());
-                            json.writeNumberField("compactRevision", history.compactRevision());
-                            if (history.next() != 0) {
-                                json.writeNumberField("before", history.next());
-                            }
-                        }),
-                Map.of());
+                json -> {
+                    new ChangeJson(entries).changes(json, history.changes());
+                    json.writeNumberField("compactRevision", history.compactRevision());
+                    if (history.next() != 0) {
+                        json.writeNumberField("before", history.next());
+                    }
+                });
     }
 
     /** The changes of all keys with a prefix, oldest first. */
@@ -96,21 +89,18 @@ public final class BrowseEndpoints {
     }
 
     private static Reply changes(Changes changes, EntryJson entries) {
-        return new JsonReply(
-                OK,
+        return JsonReply.object(
                 changes.revision(),
                 ChangeJson.size(changes.changes()),
-                JsonContent.object(
-                        json -> {
-                            new ChangeJson(entries).changes(json, changes.changes());
-                            if (changes.restricted()) {
-                                json.writeBooleanField("restricted", true);
-                            }
-                            if (changes.next() != 0) {
-                                json.writeNumberField("from", changes.next());
-                            }
-                        }),
-                Map.of());
+                json -> {
+                    new ChangeJson(entries).changes(json, changes.changes());
+                    if (changes.restricted()) {
+                        json.writeBooleanField("restricted", true);
+                    }
+                    if (changes.next() != 0) {
+                        json.writeNumberField("from", changes.next());
+                    }
+                });
     }
 
     /** Searches names and values; a step may find nothing and still not be the last. */
@@ -159,36 +149,32 @@ public final class BrowseEndpoints {
                         .filter(Objects::nonNull)
                         .mapToLong(String::length)
                         .sum();
-        return new JsonReply(
-                OK,
+        return JsonReply.object(
                 found.revision(),
                 sizeBytes,
-                JsonContent.object(
-                        json -> {
-                            new ChangeJson(EntryJson.METADATA).hits(json, found.hits());
-                            json.writeNumberField("scanned", found.scanned());
-                            if (!query.isEmpty()) {
-                                json.writeNumberField("encrypted", found.omissions().encrypted());
-                                json.writeNumberField("unreadable", found.omissions().unreadable());
-                                json.writeNumberField("tooLarge", found.omissions().tooLarge());
-                                json.writeNumberField(
-                                        "unknownFields", found.omissions().unknownFields());
-                            }
-                            if (!found.index().isEmpty()) {
-                                json.writeStringField("index", found.index());
-                            }
-                            if (!found.scanReason().isEmpty()) {
-                                json.writeStringField("scanReason", found.scanReason());
-                            }
-                            if (found.restricted()) {
-                                json.writeBooleanField("restricted", true);
-                            }
-                            if (found.next() != null) {
-                                json.writeStringField(
-                                        "continue", new Position(revision, found.next()).token());
-                            }
-                        }),
-                Map.of());
+                json -> {
+                    new ChangeJson(EntryJson.METADATA).hits(json, found.hits());
+                    json.writeNumberField("scanned", found.scanned());
+                    if (!query.isEmpty()) {
+                        json.writeNumberField("encrypted", found.omissions().encrypted());
+                        json.writeNumberField("unreadable", found.omissions().unreadable());
+                        json.writeNumberField("tooLarge", found.omissions().tooLarge());
+                        json.writeNumberField("unknownFields", found.omissions().unknownFields());
+                    }
+                    if (!found.index().isEmpty()) {
+                        json.writeStringField("index", found.index());
+                    }
+                    if (!found.scanReason().isEmpty()) {
+                        json.writeStringField("scanReason", found.scanReason());
+                    }
+                    if (found.restricted()) {
+                        json.writeBooleanField("restricted", true);
+                    }
+                    if (found.next() != null) {
+                        json.writeStringField(
+                                "continue", new Position(revision, found.next()).token());
+                    }
+                });
     }
 
     private static ByteString prefix(Parameters parameters) {
@@ -197,8 +183,6 @@ public final class BrowseEndpoints {
     }
 
     private static EntryJson entries(Parameters parameters) {
-        boolean base64 = parameters.choice("encoding", List.of("text", "base64")).equals("base64");
-        return new EntryJson(
-                base64 ? BytesFormat.BASE64 : BytesFormat.TEXT, parameters.flag("values"));
+        return new EntryJson(parameters.encoding(), parameters.flag("values"));
     }
 }

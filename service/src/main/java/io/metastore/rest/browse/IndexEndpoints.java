@@ -76,9 +76,8 @@ public final class IndexEndpoints {
     }
 
     private CompletionStage<Reply> remove(Call call) {
-        return indexes.remove(
-                        RemoveIndexRequest.newBuilder().setName(call.variable()).build(),
-                        call.caller())
+        var request = RemoveIndexRequest.newBuilder().setName(call.variable()).build();
+        return indexes.remove(request, call.caller())
                 .thenApply(removed -> reply(OK, json -> fields(json, removed.getIndex())));
     }
 

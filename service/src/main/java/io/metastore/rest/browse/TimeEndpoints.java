@@ -8,7 +8,6 @@ import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Parameters;
 import io.metastore.rest.exchange.Reply;
-import io.metastore.rest.json.JsonContent;
 import io.metastore.rest.routing.Endpoint;
 import io.metastore.rest.routing.Route;
 import io.metastore.text.Times;
@@ -24,7 +23,7 @@ import java.util.function.Function;
 
 /** Lets clients give a time wherever they can give a revision to read. Event loop. */
 public final class TimeEndpoints {
-    private static final int OK = 200;
+
     private static final String AT = "at";
     private static final String SINCE = "since";
 
@@ -62,14 +61,13 @@ public final class TimeEndpoints {
     }
 
     private static Reply reply(Call call, long revision, long unixSeconds) {
-        return JsonReply.of(
-                OK,
+        return JsonReply.object(
                 call.exchange().revision(),
-                JsonContent.object(
-                        json -> {
-                            json.writeNumberField("revision", revision);
-                            ChangeJson.time(json, unixSeconds);
-                        }));
+                0,
+                json -> {
+                    json.writeNumberField("revision", revision);
+                    ChangeJson.time(json, unixSeconds);
+                });
     }
 
     private Route offer(Route route, String time, String revision) {

@@ -84,21 +84,14 @@ public final class MaintenanceResource {
             example = "m1")
     public Uni<Empty> defragment(@Context Call call) {
         String member = call.parameters().text("member");
-        var request = DefragmentRequest.getDefaultInstance();
-        Uni<?> done =
-                member == null
-                        ? uni(
-                                node.tenant()
-                                        .maintenance()
-                                        .defragmentation()
-                                        .defragment(request, call.caller()))
-                        : uni(names.find(member, call.caller()))
-                                .chain(
-                                        found ->
-                                                uni(
-                                                        remote.defragment(
-                                                                found.getID(), call.caller())));
-        return done.replaceWith(new Empty());
+        if (member == null) {
+            var own = node.tenant().maintenance().defragmentation();
+            return uni(own.defragment(DefragmentRequest.getDefaultInstance(), call.caller()))
+                    .replaceWith(new Empty());
+        }
+        return uni(names.find(member, call.caller()))
+                .chain(found -> uni(remote.defragment(found.getID(), call.caller())))
+                .replaceWith(new Empty());
     }
 
     @GET

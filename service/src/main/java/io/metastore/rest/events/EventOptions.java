@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 record EventOptions(Caller caller, WatchCreateRequest watch, EntryJson entries) {
     private static final List<String> FILTERS = List.of("all", "put", "delete");
-    private static final List<String> ENCODINGS = List.of("text", "base64");
 
     static EventOptions of(Call call) {
         Parameters parameters = call.parameters();
@@ -33,7 +32,7 @@ record EventOptions(Caller caller, WatchCreateRequest watch, EntryJson entries) 
                         parameters.flag("prevKv"),
                         parameters.choice("filter", FILTERS)),
                 entries(
-                        parameters.choice("encoding", ENCODINGS),
+                        parameters.choice("encoding", BytesFormat.NAMES),
                         parameters.has("values") && !parameters.flag("values")));
     }
 
@@ -47,15 +46,14 @@ record EventOptions(Caller caller, WatchCreateRequest watch, EntryJson entries) 
                                 input.flag("prevKv"),
                                 input.choice("filter", FILTERS)),
                         entries(
-                                input.choice("encoding", ENCODINGS),
+                                input.choice("encoding", BytesFormat.NAMES),
                                 input.has("values") && !input.flag("values")));
         input.end();
         return options;
     }
 
     private static EntryJson entries(String encoding, boolean withoutValues) {
-        return new EntryJson(
-                encoding.equals("base64") ? BytesFormat.BASE64 : BytesFormat.TEXT, !withoutValues);
+        return new EntryJson(BytesFormat.named(encoding), !withoutValues);
     }
 
     /** A browser that reconnects repeats its first request, so the last id counts before it. */

@@ -27,6 +27,11 @@ public record JsonReply(
         return new JsonReply(status, revision, 0, data, Map.of());
     }
 
+    /** A successful answer: an object with the fields that the argument writes. */
+    public static JsonReply object(long revision, long sizeBytes, JsonContent fields) {
+        return new JsonReply(200, revision, sizeBytes, JsonContent.object(fields), Map.of());
+    }
+
     @Override
     public void send(Exchange exchange) {
         exchange.work(sizeBytes, () -> JsonText.of(json -> write(json, exchange)))

@@ -2,6 +2,7 @@ package io.metastore.rest.exchange;
 
 import com.google.protobuf.ByteString;
 import io.metastore.input.Base64Bytes;
+import io.metastore.rest.json.BytesFormat;
 import io.metastore.rest.problem.ProblemCode;
 import io.metastore.rest.problem.ProblemException;
 import java.util.HashMap;
@@ -94,6 +95,11 @@ public final class Parameters {
             throw invalid(name, "must be one of " + choices);
         }
         return value;
+    }
+
+    /** How the client wants keys and values. */
+    public BytesFormat encoding() {
+        return BytesFormat.named(choice("encoding", BytesFormat.NAMES));
     }
 
     /** True for {@code name}, {@code name=true} and {@code name=1}. */

@@ -9,7 +9,6 @@ import io.metastore.rest.exchange.Exchange;
 import io.metastore.rest.exchange.Failed;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Reply;
-import io.metastore.rest.json.BytesFormat;
 import io.metastore.rest.json.EntryJson;
 import io.metastore.rest.json.JsonContent;
 import io.metastore.rest.json.KubernetesJson;
@@ -20,7 +19,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -50,9 +48,7 @@ final class KeyReplies {
         String accepted = call.header("Accept");
         String other = json ? "application/octet-stream" : "application/json";
         boolean asJson = other.equals(accepted) != json;
-        boolean base64 =
-                call.parameters().choice("encoding", List.of("text", "base64")).equals("base64");
-        var entryJson = new EntryJson(base64 ? BytesFormat.BASE64 : BytesFormat.TEXT, true);
+        var entryJson = new EntryJson(call.parameters().encoding(), true);
         return new KeyReplies(asJson, entryJson, call.parameters().flag("kubernetes"));
     }
 

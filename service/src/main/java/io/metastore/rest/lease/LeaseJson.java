@@ -9,14 +9,11 @@ import io.metastore.node.lease.ListedLease;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Reply;
 import io.metastore.rest.json.BytesFormat;
-import io.metastore.rest.json.JsonContent;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 
 /** Writes leases. */
 final class LeaseJson {
-    private static final int OK = 200;
 
     private LeaseJson() {}
 
@@ -26,8 +23,7 @@ final class LeaseJson {
      * @param keys whether the client asked for keys
      */
     static Reply page(LeasePage page, boolean keys) {
-        return new JsonReply(
-                OK, page.revision(), size(page), json -> write(json, page, keys), Map.of());
+        return JsonReply.object(page.revision(), size(page), json -> write(json, page, keys));
     }
 
     private static long size(LeasePage page) {
@@ -38,7 +34,6 @@ final class LeaseJson {
     }
 
     private static void write(JsonGenerator json, LeasePage page, boolean keys) throws IOException {
-        json.writeStartObject();
         json.writeArrayFieldStart("items");
         for (ListedLease listed : page.leases()) {
             json.writeStartObject();
@@ -56,23 +51,19 @@ final class LeaseJson {
         if (page.next() != 0) {
             json.writeStringField("continue", Ids.text(page.next()));
         }
-        json.writeEndObject();
     }
 
     /** One lease with all its keys, if the client asked for them. */
     static Reply details(LeaseTimeToLiveResponse lease, boolean keys) {
-        return new JsonReply(
-                OK,
+        return JsonReply.object(
                 lease.getHeader().getRevision(),
                 lease.getSerializedSize(),
-                JsonContent.object(
-                        json -> {
-                            times(json, lease.getID(), lease.getTTL(), lease.getGrantedTTL());
-                            if (keys) {
-                                keys(json, lease.getKeysList());
-                            }
-                        }),
-                Map.of());
+                json -> {
+                    times(json, lease.getID(), lease.getTTL(), lease.getGrantedTTL());
+                    if (keys) {
+                        keys(json, lease.getKeysList());
+                    }
+                });
     }
 
     private static void times(

@@ -54,17 +54,11 @@ record ListRequest(
                         (int) limit,
                         token == null ? Position.START : Position.parse(token),
                         ReadPoint.of(parameters),
-                        shown(parameters));
+                        new Shown(parameters.encoding(), !parameters.flag("keysOnly")));
         if (!request.delimiter.isEmpty() && (descending || request.range.prefix() == null)) {
             throw Parameters.invalid("delimiter", "needs a prefix and ascending order");
         }
         return request;
-    }
-
-    private static Shown shown(Parameters parameters) {
-        boolean base64 = parameters.choice("encoding", List.of("text", "base64")).equals("base64");
-        return new Shown(
-                base64 ? BytesFormat.BASE64 : BytesFormat.TEXT, !parameters.flag("keysOnly"));
     }
 
     /** The same request for the page at another position. */

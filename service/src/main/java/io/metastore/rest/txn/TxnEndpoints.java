@@ -11,10 +11,8 @@ import io.metastore.rest.exchange.Call;
 import io.metastore.rest.exchange.Failed;
 import io.metastore.rest.exchange.JsonReply;
 import io.metastore.rest.exchange.Reply;
-import io.metastore.rest.json.BytesFormat;
 import io.metastore.rest.json.EntryJson;
 import io.metastore.rest.json.JsonContent;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
@@ -30,7 +28,7 @@ public final class TxnEndpoints {
 
     public CompletionStage<Reply> batch(Call call) {
         call.refuseConditions();
-        EntryJson entries = entries(call);
+        EntryJson entries = new EntryJson(call.parameters().encoding(), true);
         return call.json()
                 .thenApply(Batch::read)
                 .thenCompose(
@@ -55,7 +53,7 @@ public final class TxnEndpoints {
 
     public CompletionStage<Reply> txn(Call call) {
         call.refuseConditions();
-        EntryJson entries = entries(call);
+        EntryJson entries = new EntryJson(call.parameters().encoding(), true);
         return call.json()
                 .thenApply(TxnEndpoints::txn)
                 .thenCompose(txn -> writes.txn(txn, call))
@@ -92,11 +90,5 @@ public final class TxnEndpoints {
                 : Map.of(
                         "Idempotency-Remembered-Seconds",
                         Long.toString(answer.rememberedSeconds()));
-    }
-
-    private static EntryJson entries(Call call) {
-        boolean base64 =
-                call.parameters().choice("encoding", List.of("text", "base64")).equals("base64");
-        return new EntryJson(base64 ? BytesFormat.BASE64 : BytesFormat.TEXT, true);
     }
 }

@@ -89,12 +89,8 @@ public final class IndexCommands {
 
     private static int remove(Invocation call) {
         String name = call.word("index remove needs a name");
-        IndexResponse removed =
-                send(
-                        call,
-                        admin ->
-                                admin.removeIndex(
-                                        RemoveIndexRequest.newBuilder().setName(name).build()));
+        var request = RemoveIndexRequest.newBuilder().setName(name).build();
+        IndexResponse removed = send(call, admin -> admin.removeIndex(request));
         call.print(new Changed(removed, "Removed the index %s."));
         return ExitCodes.OK;
     }

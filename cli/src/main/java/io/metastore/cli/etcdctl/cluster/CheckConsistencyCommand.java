@@ -66,11 +66,8 @@ The exit code is 1 after a fault, and also if a member could not be checked. The
                         Flag.duration("duration", "1m", "How long to check."),
                         Flag.integer("rate", 200, "Requests per second, at most."),
                         Flag.text("prefix", "/metastore-check-consistency/", "Prefix of the keys."),
-                        new Flag(
+                        Flag.onByDefault(
                                 Members.CLUSTER.name(),
-                                ' ',
-                                Flag.Kind.BOOL,
-                                "true",
                                 "Use all members; with --cluster=false, only --endpoints."),
                         CheckKeys.AUTO_COMPACT)
                 .examples("check consistency", "check consistency --duration 10m -w json");

@@ -37,12 +37,7 @@ record CheckKeys(Invocation call, KeyRange range) {
     static CheckKeys unused(Invocation call) {
         String prefix = call.arguments().text("prefix");
         KeyRange range = KeyRange.prefix(Numbers.bytes(prefix));
-        RangeRequest first =
-                RangeRequest.newBuilder()
-                        .setKey(range.key())
-                        .setRangeEnd(range.end())
-                        .setLimit(1)
-                        .build();
+        RangeRequest first = range.read().setLimit(1).build();
         if (call.kv().range(first).getKvsCount() > 0) {
             throw new CommandFailure(
                     ExitCodes.INVALID_INPUT,

@@ -5,8 +5,6 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.etcdserverpb.DeleteRangeRequest;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.etcdserverpb.PutRequest;
-import io.metastore.api.etcdserverpb.RangeRequest;
-import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.cli.command.Client;
 import io.metastore.cli.etcdctl.cluster.Observations.Request;
 import io.metastore.cli.etcdctl.kv.KeyRange;
@@ -100,34 +98,25 @@ final class CheckedMember {
         long floor = seen.highest();
         var request = DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
         var response = client.stub(KVGrpc::newBlockingStub).deleteRange(request);
-        seen.add(
-                new Request(
-                        name,
-                        response.getDeleted() > 0,
-                        floor,
-                        response.getHeader().getRevision(),
-                        List.of(key),
-                        Map.of(key, "")));
+        boolean deleted = response.getDeleted() > 0;
+        long revision = response.getHeader().getRevision();
+        seen.add(new Request(name, deleted, floor, revision, List.of(key), Map.of(key, "")));
     }
 
     private void read(KeyRange wanted, List<String> covered) {
         long floor = seen.highest();
-        var request =
-                RangeRequest.newBuilder().setKey(wanted.key()).setRangeEnd(wanted.end()).build();
-        var response = client.stub(KVGrpc::newBlockingStub).range(request);
+        var response = client.stub(KVGrpc::newBlockingStub).range(wanted.read().build());
         Map<String, String> values = new HashMap<>();
         for (var found : response.getKvsList()) {
             values.put(found.getKey().toStringUtf8(), found.getValue().toStringUtf8());
         }
-        seen.add(
-                new Request(
-                        name, false, floor, response.getHeader().getRevision(), covered, values));
+        long revision = response.getHeader().getRevision();
+        seen.add(new Request(name, false, floor, revision, covered, values));
     }
 
     /** Watches until the thread is interrupted, or the member cancels the watcher. */
     void watch() {
-        var watcher = WatchCreateRequest.newBuilder().setKey(range.key());
-        watcher.setRangeEnd(range.end()).setStartRevision(watchedUpTo + 1);
+        var watcher = range.watch().setStartRevision(watchedUpTo + 1);
         WatchStream.follow(
                 () -> client,
                 watcher.build(),

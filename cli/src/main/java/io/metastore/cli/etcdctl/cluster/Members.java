@@ -1,10 +1,8 @@
 package io.metastore.cli.etcdctl.cluster;
 
 import io.grpc.StatusRuntimeException;
-import io.metastore.api.etcdserverpb.ClusterGrpc;
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.api.etcdserverpb.MemberListRequest;
 import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
@@ -37,7 +35,7 @@ record Members(List<String> endpoints, boolean complete) {
 
     /** The members that the flags choose. */
     static Members chosen(Invocation call) {
-        return isCluster(call) ? of(call, list(call)) : new Members(given(call), true);
+        return isCluster(call) ? of(call, call.members(false)) : new Members(given(call), true);
     }
 
     /** The same in another order. What delays the leader delays every client. */
@@ -49,7 +47,7 @@ record Members(List<String> endpoints, boolean complete) {
         long leader = stub.status(StatusRequest.getDefaultInstance()).getLeader();
         Comparator<Member> leaderLast = Comparator.comparing(member -> member.getID() == leader);
         // False comes before true.
-        return of(call, list(call).stream().sorted(leaderLast).toList());
+        return of(call, call.members(false).stream().sorted(leaderLast).toList());
     }
 
     /** The exit code of a command whose requests have ended with this one. */
@@ -59,13 +57,6 @@ record Members(List<String> endpoints, boolean complete) {
 
     private static boolean isCluster(Invocation call) {
         return call.arguments().isOn(CLUSTER.name());
-    }
-
-    private static List<Member> list(Invocation call) {
-        return call.client()
-                .stub(ClusterGrpc::newBlockingStub)
-                .memberList(MemberListRequest.getDefaultInstance())
-                .getMembersList();
     }
 
     private static Members of(Invocation call, List<Member> members) {
@@ -83,12 +74,7 @@ record Members(List<String> endpoints, boolean complete) {
     /** Whether a majority knows the same members. */
     private static boolean isConfirmed(Invocation call, List<Member> members) {
         try {
-            return members.containsAll(
-                    call.client()
-                            .stub(ClusterGrpc::newBlockingStub)
-                            .memberList(
-                                    MemberListRequest.newBuilder().setLinearizable(true).build())
-                            .getMembersList());
+            return members.containsAll(call.members(true));
         } catch (StatusRuntimeException noMajority) {
             return false;
         }

@@ -54,13 +54,9 @@ record SettingsAnswer(List<Report> reports) implements Answer {
 
     static Report report(String endpoint, LogLevelResponse response) {
         long seconds = (response.getRemainingMillis() + 999) / 1000;
+        String time = GoDuration.text(Duration.ofSeconds(seconds));
         String until =
-                seconds == 0
-                        ? ""
-                        : " for %s, then %s"
-                                .formatted(
-                                        GoDuration.text(Duration.ofSeconds(seconds)),
-                                        response.getConfigured());
+                seconds == 0 ? "" : " for %s, then %s".formatted(time, response.getConfigured());
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("endpoint", endpoint);
         fields.put("level", response.getLogLevel());

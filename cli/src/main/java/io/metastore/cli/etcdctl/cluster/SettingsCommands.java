@@ -79,19 +79,16 @@ public final class SettingsCommands {
 
     private static int show(Invocation call) {
         call.refuseWords("settings show takes no arguments");
-        return atEach(
-                call,
-                (endpoint, member) -> {
-                    try {
-                        return SettingsAnswer.report(
-                                endpoint,
-                                new ObjectMapper()
-                                        .readTree(call.page(endpoint, "/api/v1/settings"))
-                                        .path("data"));
-                    } catch (IOException e) {
-                        throw new ToolFailure(Reasons.of(e), e);
-                    }
-                });
+        return atEach(call, (endpoint, member) -> settingsOf(call, endpoint));
+    }
+
+    private static SettingsAnswer.Report settingsOf(Invocation call, String endpoint) {
+        try {
+            String page = call.page(endpoint, "/api/v1/settings");
+            return SettingsAnswer.report(endpoint, new ObjectMapper().readTree(page).path("data"));
+        } catch (IOException e) {
+            throw new ToolFailure(Reasons.of(e), e);
+        }
     }
 
     private static int reload(Invocation call) {

@@ -105,16 +105,12 @@ public final class UpgradeCommands {
     }
 
     private static UpgradeStatusResponse readStatus(Invocation call) {
-        return new AdminRequest<>(
-                        call,
-                        admin -> admin.upgradeStatus(UpgradeStatusRequest.getDefaultInstance()))
-                .send();
+        var request = UpgradeStatusRequest.getDefaultInstance();
+        return new AdminRequest<>(call, admin -> admin.upgradeStatus(request)).send();
     }
 
     private static FinishUpgradeResponse raise(Invocation call) {
-        return new AdminRequest<>(
-                        call,
-                        admin -> admin.finishUpgrade(FinishUpgradeRequest.getDefaultInstance()))
-                .send();
+        var request = FinishUpgradeRequest.getDefaultInstance();
+        return new AdminRequest<>(call, admin -> admin.finishUpgrade(request)).send();
     }
 }

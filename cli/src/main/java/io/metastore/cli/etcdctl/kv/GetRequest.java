@@ -50,9 +50,7 @@ final class GetRequest {
         }
         bounds(arguments, "min-create-rev", "max-create-rev", "Create");
         bounds(arguments, "min-mod-rev", "max-mod-rev", "Mod");
-        return RangeRequest.newBuilder()
-                .setKey(range.key())
-                .setRangeEnd(range.end())
+        return range.read()
                 .setLimit(arguments.number("limit"))
                 .setRevision(arguments.number("rev"))
                 .setSortOrder(order(arguments.text("order")))

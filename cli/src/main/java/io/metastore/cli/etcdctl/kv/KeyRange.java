@@ -2,6 +2,8 @@ package io.metastore.cli.etcdctl.kv;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.RangeEnds;
+import io.metastore.api.etcdserverpb.RangeRequest;
+import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.Numbers;
@@ -19,6 +21,16 @@ public record KeyRange(ByteString key, ByteString end) {
     /** All keys with a prefix; every key for an empty prefix. */
     public static KeyRange prefix(ByteString prefix) {
         return prefix.isEmpty() ? from(prefix) : new KeyRange(prefix, RangeEnds.ofPrefix(prefix));
+    }
+
+    /** A request that reads these keys. */
+    public RangeRequest.Builder read() {
+        return RangeRequest.newBuilder().setKey(key).setRangeEnd(end);
+    }
+
+    /** A request that watches these keys. */
+    public WatchCreateRequest.Builder watch() {
+        return WatchCreateRequest.newBuilder().setKey(key).setRangeEnd(end);
     }
 
     /** All keys from this one on. */

@@ -125,11 +125,7 @@ final class Mirror {
 
     private WatchCreateRequest watcher() {
         KeyRange range = keys.source();
-        return WatchCreateRequest.newBuilder()
-                .setKey(range.key())
-                .setRangeEnd(range.end())
-                .setStartRevision(revision + 1)
-                .build();
+        return range.watch().setStartRevision(revision + 1).build();
     }
 
     /** The state of an earlier run decides where to begin. */

@@ -2,7 +2,6 @@ package io.metastore.cli.etcdctl.transfer;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.etcdserverpb.KVGrpc;
-import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.RangeResponse;
 import io.metastore.api.mvccpb.KeyValue;
 import io.metastore.cli.command.Client;
@@ -23,12 +22,7 @@ record MirrorComparison(MirrorKeys keys, Client source, Client destination, bool
 
     /** Compares the first keys of a range of the source. Returns the rest, if there is one. */
     Optional<KeyRange> next(KeyRange range, MirrorTarget target) {
-        var request =
-                RangeRequest.newBuilder()
-                        .setKey(range.key())
-                        .setRangeEnd(range.end())
-                        .setLimit(PAGE_KEYS)
-                        .build();
+        var request = range.read().setLimit(PAGE_KEYS).build();
         RangeResponse page = source.stub(KVGrpc::newBlockingStub).range(request);
         boolean more = page.getMore() && page.getKvsCount() > 0;
         ByteString end =

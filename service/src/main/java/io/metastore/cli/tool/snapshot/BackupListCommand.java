@@ -39,6 +39,10 @@ public final class BackupListCommand {
             long firstRevision,
             Set<Base> bases,
             String gap) {
+        Span upTo(SegmentHeader next) {
+            return new Span(first, next, firstRevision, bases, gap);
+        }
+
         Instant from() {
             return RestorePoint.secondOf(first.getFirstMark().getTimeMillis());
         }
@@ -104,19 +108,11 @@ public final class BackupListCommand {
             Span span;
             if (before != null && Catalog.isSeamless(before.last(), next)) {
                 spans.remove(spans.size() - 1);
-                span =
-                        new Span(
-                                before.first(),
-                                next,
-                                before.firstRevision(),
-                                before.bases(),
-                                before.gap());
+                span = before.upTo(next);
             } else {
                 boolean follows = before != null && Catalog.isFollowedBy(before.last(), next);
                 long first =
-                        (follows
-                                ? next.getFirstMark().getRevision()
-                                : next.getBase().getRevision());
+                        follows ? next.getFirstMark().getRevision() : next.getBase().getRevision();
                 String gap = before == null ? "" : gap(before, next);
                 span = new Span(next, next, first, new HashSet<>(), gap);
             }
@@ -143,18 +139,13 @@ public final class BackupListCommand {
     private static String lines(List<Span> spans) {
         var text = new StringBuilder(spans.isEmpty() ? "Nothing can be restored yet.\n" : "");
         for (Span span : spans) {
-            text.append(span.gap().isEmpty() ? "" : "gap: " + span.gap() + "\n")
-                    .append("timeline %d: ".formatted(span.first().getTimeline()))
-                    .append(
-                            span.hasTimes()
-                                    ? span.shown(span.from())
-                                            + " to "
-                                            + span.shown(span.until())
-                                            + ", "
-                                    : "")
-                    .append(
-                            "revisions %d to %d\n"
-                                    .formatted(span.firstRevision(), span.lastRevision()));
+            text.append(span.gap().isEmpty() ? "" : "gap: " + span.gap() + "\n");
+            text.append("timeline %d: ".formatted(span.first().getTimeline()));
+            if (span.hasTimes()) {
+                text.append(span.shown(span.from()) + " to " + span.shown(span.until()) + ", ");
+            }
+            text.append(
+                    "revisions %d to %d\n".formatted(span.firstRevision(), span.lastRevision()));
         }
         return text.toString();
     }

@@ -123,19 +123,13 @@ final class PointOptions {
                 instant == null
                         ? RestorePoint.secondOf(point.chapter().getLastMark().getTimeMillis())
                         : instant;
-        console.err()
-                .printf(
-                        "%s%s of timeline %d%s.%n",
-                        instant == null ? "The newest point: " : "",
-                        Times.chosen(shown, ZoneId.systemDefault(), point.revision()),
-                        point.chapter().getTimeline(),
-                        instant == null
-                                ? ""
-                                : ", as the agent saw it at "
-                                        + SEEN.format(
-                                                Instant.ofEpochMilli(point.timeMillis())
-                                                        .atZone(ZoneId.systemDefault())))
-                .flush();
+        ZoneId zone = ZoneId.systemDefault();
+        String text = Times.chosen(shown, zone, point.revision());
+        String seen = SEEN.format(Instant.ofEpochMilli(point.timeMillis()).atZone(zone));
+        String lead = instant == null ? "The newest point: " : "";
+        String after = instant == null ? "" : ", as the agent saw it at " + seen;
+        long line = point.chapter().getTimeline();
+        console.err().printf("%s%s of timeline %d%s.%n", lead, text, line, after).flush();
         if (instant != null) {
             point.lackOfKeys(instant).ifPresent(lack -> warn(lack, console));
         }
