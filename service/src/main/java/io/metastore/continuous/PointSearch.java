@@ -4,6 +4,7 @@ import io.metastore.continuous.LocationException.Damage;
 import io.metastore.feed.Changes;
 import io.metastore.feed.Mark;
 import io.metastore.feed.SegmentHeader;
+import io.metastore.feed.TenantRoll;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -135,14 +136,11 @@ public final class PointSearch {
                 }
             }
         }
-        if (found.isEmpty()
-                && before >= 0
-                && millis
-                                - Rolls.idleUntil(
-                                        chapters.get(before),
-                                        Rolls.of(catalog.location().cluster(), time))
-                        <= Rolls.AGE_MILLIS_MAX) {
-            return RestorePoint.endOf(chapters.get(before));
+        if (found.isEmpty() && before >= 0) {
+            TenantRoll roll = Rolls.of(catalog.location().cluster(), time);
+            if (millis - Rolls.idleUntil(chapters.get(before), roll) <= Rolls.AGE_MILLIS_MAX) {
+                return RestorePoint.endOf(chapters.get(before));
+            }
         }
         if (found.isEmpty()) {
             throw failure(before, RestorePoint.show(time) + " is not in the backup");
@@ -268,15 +266,11 @@ public final class PointSearch {
         if (before + 1 < chapters.size()) {
             SegmentHeader next = chapters.get(before + 1);
             boolean sameBase = before >= 0 && chapters.get(before).getBase().equals(next.getBase());
+            Mark first = next.getFirstMark();
+            long revision = sameBase ? first.getRevision() : next.getBase().getRevision();
+            String time = RestorePoint.show(RestorePoint.secondOf(first.getTimeMillis()));
             message +=
-                    "; the next good point is revision %d, or by time %s"
-                            .formatted(
-                                    sameBase
-                                            ? next.getFirstMark().getRevision()
-                                            : next.getBase().getRevision(),
-                                    RestorePoint.show(
-                                            RestorePoint.secondOf(
-                                                    next.getFirstMark().getTimeMillis())));
+                    "; the next good point is revision %d, or by time %s".formatted(revision, time);
         }
         return new LocationException(message);
     }

@@ -99,12 +99,10 @@ public final class Replay implements StateSource {
 
     /** Passes on the keys with a prefix, without making a data directory. */
     public void visit(ByteString prefix, Consumer<KeyValue> visitor) throws IOException {
-        var unused =
-                withKeys(
-                        keys -> {
-                            visit(keys, prefix, visitor);
-                            return 0;
-                        });
+        try (Engine engine = temporaryEngine()) {
+            load(engine, RestoreOptions.DEFAULT);
+            visit(new MvccStore(engine), prefix, visitor);
+        }
     }
 
     /** Lets somebody read the keys, without making a data directory. */
@@ -178,12 +176,9 @@ public final class Replay implements StateSource {
             }
             Files.delete(file);
             StateStores stores = StateStores.ofTemporary(engine);
+            long last = point.chapter().getNumber();
             try (var batches = new Batches(engine, stores);
-                    var segments =
-                            new ReadAhead(
-                                    location,
-                                    base.getFirstSegment(),
-                                    point.chapter().getNumber())) {
+                    var segments = new ReadAhead(location, base.getFirstSegment(), last)) {
                 replay(segments, batches);
             }
             startAfresh(engine, stores);

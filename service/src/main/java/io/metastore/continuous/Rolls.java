@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the tenants of a cluster into marks, and reads them as they were at a point. */
@@ -137,13 +138,11 @@ public final class Rolls {
      */
     public static long idleUntil(SegmentHeader chapter, @Nullable TenantRoll roll) {
         Position end = chapter.getPosition();
-        return roll != null
-                        && roll.getTenantsList().stream()
-                                .anyMatch(
-                                        tenant ->
-                                                tenant.getClusterId() == end.getClusterId()
-                                                        && tenant.getRevision()
-                                                                == end.getRevision())
+        Predicate<TenantInfo> idle =
+                one ->
+                        one.getClusterId() == end.getClusterId()
+                                && one.getRevision() == end.getRevision();
+        return roll != null && roll.getTenantsList().stream().anyMatch(idle)
                 ? roll.getListedMillis()
                 : 0;
     }

@@ -27,6 +27,9 @@ public final class TenantLocations {
      */
     private static final String UNTIL = "+until+";
 
+    private static final List<String> FOLDERS =
+            List.of(Location.SEGMENTS, Location.BASES, Location.OLDEST, Location.FORMATS);
+
     /** What the agent of the cluster has last known of a tenant. The first that is noted counts. */
     public enum State {
         KEPT("+kept"),
@@ -103,12 +106,7 @@ public final class TenantLocations {
             if (Location.number(end.getValue()) < oldestSegment) {
                 Shelf own = of(cluster, end.getKey());
                 List<String> files = new ArrayList<>(List.of(Location.FORMAT));
-                for (String folder :
-                        List.of(
-                                Location.SEGMENTS,
-                                Location.BASES,
-                                Location.OLDEST,
-                                Location.FORMATS)) {
+                for (String folder : FOLDERS) {
                     own.list(folder, name -> files.add(folder + "/" + name));
                     files.add(folder);
                 }

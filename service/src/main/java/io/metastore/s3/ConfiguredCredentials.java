@@ -62,12 +62,7 @@ final class ConfiguredCredentials implements AwsCredentialsProvider, SdkAutoClos
         if (isSet(SdkSystemSetting.AWS_ACCESS_KEY_ID, SdkSystemSetting.AWS_SECRET_ACCESS_KEY)) {
             return new ConfiguredCredentials(
                     "AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, which override AWS_PROFILE",
-                    () ->
-                            isBlank(
-                                            System.getProperty(
-                                                    SdkSystemSetting.AWS_ACCESS_KEY_ID.property()))
-                                    ? EnvironmentVariableCredentialsProvider.create()
-                                    : SystemPropertyCredentialsProvider.create());
+                    ConfiguredCredentials::ofKeys);
         }
         if (isSet(SdkSystemSetting.AWS_WEB_IDENTITY_TOKEN_FILE)) {
             return new ConfiguredCredentials(
@@ -86,12 +81,17 @@ final class ConfiguredCredentials implements AwsCredentialsProvider, SdkAutoClos
                     ? Optional.empty()
                     : Optional.of(none(source + ", which does not exist; check AWS_PROFILE"));
         }
-        return profile.filter(
-                        p -> IDENTITY_PROPERTIES.stream().anyMatch(p.properties()::containsKey))
-                .map(
-                        p ->
-                                new ConfiguredCredentials(
-                                        source, () -> ProfileCredentialsProvider.create(name)));
+        if (IDENTITY_PROPERTIES.stream().noneMatch(profile.get().properties()::containsKey)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new ConfiguredCredentials(source, () -> ProfileCredentialsProvider.create(name)));
+    }
+
+    private static AwsCredentialsProvider ofKeys() {
+        return isBlank(System.getProperty(SdkSystemSetting.AWS_ACCESS_KEY_ID.property()))
+                ? EnvironmentVariableCredentialsProvider.create()
+                : SystemPropertyCredentialsProvider.create();
     }
 
     private static ConfiguredCredentials ofPlatform() {

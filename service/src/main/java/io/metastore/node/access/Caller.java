@@ -237,6 +237,14 @@ public final class Caller implements Executor {
         return permitted(request, PermissionCheck::root, operation);
     }
 
+    /** Tells any user who has signed in something that is known at once. */
+    public <T> CompletionStage<T> telling(Message request, Supplier<T> answer) {
+        return permitted(
+                request,
+                PermissionCheck::signedIn,
+                () -> CompletableFuture.completedFuture(answer.get()));
+    }
+
     /** Runs a change that needs the role root. */
     public <T> CompletionStage<T> asRoot(Message request, Supplier<CompletionStage<T>> change) {
         return changing(request, PermissionCheck::root, change);

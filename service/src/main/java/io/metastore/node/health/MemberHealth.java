@@ -251,14 +251,12 @@ public final class MemberHealth {
     }
 
     private void report(Map<Cause, String> before, Map<Cause, String> now, Surroundings around) {
-        now.forEach(
-                (cause, text) -> {
-                    if (!before.containsKey(cause)) {
-                        log(
-                                LogLine.warn("this member is not ready: " + text)
-                                        .fact("cause", cause.label()));
-                    }
-                });
+        for (var trouble : now.entrySet()) {
+            if (!before.containsKey(trouble.getKey())) {
+                LogLine line = LogLine.warn("this member is not ready: " + trouble.getValue());
+                log(line.fact("cause", trouble.getKey().label()));
+            }
+        }
         if (!now.isEmpty()) {
             toldOfTrouble = true;
         } else if (toldOfTrouble && around.leaderProblem().isEmpty()) {

@@ -47,12 +47,9 @@ public final class Candidates {
     }
 
     private void seek(long term, byte[] place) {
+        byte[] from = FieldIndex.row(term, place);
         try (Cursor cursor =
-                rows.scan(
-                        FieldIndex.BY_TERM,
-                        FieldIndex.row(term, place),
-                        FieldIndex.endOf(term),
-                        Direction.FORWARD)) {
+                rows.scan(FieldIndex.BY_TERM, from, FieldIndex.endOf(term), Direction.FORWARD)) {
             if (cursor.next()) {
                 byte[] row = cursor.key();
                 heads.add(new Head(term, Arrays.copyOfRange(row, Long.BYTES, row.length)));

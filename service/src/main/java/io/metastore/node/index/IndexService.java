@@ -50,11 +50,8 @@ public final class IndexService {
 
     private CompletionStage<IndexResponse> proposeAdding(AddIndexRequest request, Caller caller) {
         check(request.getIndex());
-        return propose(
-                IndexChange.newBuilder()
-                        .setIndex(request.getIndex())
-                        .setIndexesMax(indexesMax.getAsInt()),
-                caller);
+        var change = IndexChange.newBuilder().setIndex(request.getIndex());
+        return propose(change.setIndexesMax(indexesMax.getAsInt()), caller);
     }
 
     private static void check(Index index) {
@@ -82,11 +79,8 @@ public final class IndexService {
         if (!NAME.matcher(request.getName()).matches()) {
             throw EtcdError.INDEX_NOT_FOUND.exception();
         }
-        return propose(
-                IndexChange.newBuilder()
-                        .setIndex(Index.newBuilder().setName(request.getName()))
-                        .setRemove(true),
-                caller);
+        var index = Index.newBuilder().setName(request.getName());
+        return propose(IndexChange.newBuilder().setIndex(index).setRemove(true), caller);
     }
 
     private CompletionStage<IndexResponse> propose(IndexChange.Builder change, Caller caller) {
@@ -104,10 +98,10 @@ public final class IndexService {
                 request,
                 () ->
                         reads.linearizable(caller.executor(), caller.trace())
-                                .thenApply(
-                                        point ->
-                                                ListIndexesResponse.newBuilder()
-                                                        .addAllIndexes(indexes.statuses())
-                                                        .build()));
+                                .thenApply(at -> list()));
+    }
+
+    private ListIndexesResponse list() {
+        return ListIndexesResponse.newBuilder().addAllIndexes(indexes.statuses()).build();
     }
 }

@@ -23,6 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -198,13 +200,10 @@ public final class Indexes {
                 built = current;
             }
             int[] rows = {0};
-            boolean more =
-                    current.step(
-                            txn,
-                            () ->
-                                    ++rows[0] < STEP_ROWS
-                                            && environment.nanoTime().getAsLong() - startNanos
-                                                    < STEP_NANOS);
+            LongSupplier clock = environment.nanoTime();
+            BooleanSupplier goesOn =
+                    () -> ++rows[0] < STEP_ROWS && clock.getAsLong() - startNanos < STEP_NANOS;
+            boolean more = current.step(txn, goesOn);
             memory.add(current.sizeBytes() - bytes);
             bytes = current.sizeBytes();
             if (memory.freeBytes() < 0 && bytes > 0) {

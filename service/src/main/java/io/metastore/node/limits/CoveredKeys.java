@@ -142,12 +142,11 @@ final class CoveredKeys {
             keys += state.countUpTo(Keyspace.LATEST, range.from(), range.to(), max - keys);
         }
         for (KeyRange range : pastRanges) {
-            byte[] to = range.to() == null ? null : IndexKey.startOf(range.to());
             try (Cursor versions =
                     state.scan(
                             Keyspace.INDEX,
-                            IndexKey.startOf(range.from()),
-                            to,
+                            range.indexFrom(),
+                            range.indexTo(),
                             Direction.FORWARD)) {
                 for (boolean more = versions.next();
                         more && keys < max;

@@ -86,13 +86,11 @@ public final class TenantProposer implements Proposer {
         if (command.hasImportPart() || command.hasModeChange()) {
             return queued.get();
         }
-        return Failures.inStage(
-                () ->
-                        time.run(
-                                CoveredKeys.of(command).expectedNanos(engine),
-                                executor,
-                                trace,
-                                queued));
+        return Failures.inStage(() -> time.run(expectedNanos(command), executor, trace, queued));
+    }
+
+    private long expectedNanos(Command command) {
+        return CoveredKeys.of(command).expectedNanos(engine);
     }
 
     private CompletionStage<Message> queue(

@@ -45,23 +45,18 @@ public final class TenantThreads implements NodeExecutors {
         time = new TokenBucket(BURST_SECONDS, environment.nanoTime());
         readBytes = new TokenBucket(TenantPacing.LARGE_BURST_SECONDS, environment.nanoTime());
         // Lists that were admitted together would else fill an event loop with their responses.
-        workers =
-                new Lane(
-                        node.workers(),
-                        this::briefDebtNanos,
-                        () -> {
-                            counts.refused();
-                            throw EtcdError.TENANT_SHARE.exception();
-                        });
-        browsing =
-                new Lane(
-                        node.browsing(),
-                        this::briefDebtNanos,
-                        () -> {
-                            counts.refused();
-                            throw new RejectedExecutionException(
-                                    "too many reads of the tenant wait");
-                        });
+        Runnable refuseWork =
+                () -> {
+                    counts.refused();
+                    throw EtcdError.TENANT_SHARE.exception();
+                };
+        Runnable refuseRead =
+                () -> {
+                    counts.refused();
+                    throw new RejectedExecutionException("too many reads of the tenant wait");
+                };
+        workers = new Lane(node.workers(), this::briefDebtNanos, refuseWork);
+        browsing = new Lane(node.browsing(), this::briefDebtNanos, refuseRead);
         // A watch stream and the indexes have one read at a time, and defragmentations share their
         // runs.
         replays = new Lane(node.replays());

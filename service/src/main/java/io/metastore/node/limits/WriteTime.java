@@ -161,10 +161,8 @@ public final class WriteTime {
         if (!stuck) {
             counts.refused();
         }
-        return () ->
-                write.turn()
-                        .completeExceptionally(
-                                (stuck ? EtcdError.TIMEOUT : EtcdError.TENANT_TIME).exception());
+        EtcdError error = stuck ? EtcdError.TIMEOUT : EtcdError.TENANT_TIME;
+        return () -> write.turn().completeExceptionally(error.exception());
     }
 
     private boolean isLongAgo(long nanos) {

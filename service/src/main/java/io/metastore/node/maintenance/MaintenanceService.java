@@ -66,10 +66,7 @@ public final class MaintenanceService {
 
     /** The status for a client; any user may ask for it. */
     public CompletionStage<StatusResponse> status(StatusRequest request, Caller caller) {
-        return caller.permitted(
-                request,
-                PermissionCheck::signedIn,
-                () -> CompletableFuture.completedFuture(status()));
+        return caller.telling(request, this::status);
     }
 
     public StatusResponse status() {

@@ -1,13 +1,11 @@
 package io.metastore.node.maintenance;
 
 import io.metastore.api.etcdserverpb.StatusRequest;
-import io.metastore.auth.PermissionCheck;
 import io.metastore.node.access.Caller;
 import io.metastore.node.runtime.TaskScheduler;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -78,10 +76,7 @@ public final class RecentActivity {
 
     /** The samples after a time, the oldest first. Needs no leader. */
     public CompletionStage<List<Sample>> samples(long afterMillis, Caller caller) {
-        return caller.permitted(
-                StatusRequest.getDefaultInstance(),
-                PermissionCheck::signedIn,
-                () -> CompletableFuture.completedFuture(after(afterMillis)));
+        return caller.telling(StatusRequest.getDefaultInstance(), () -> after(afterMillis));
     }
 
     synchronized List<Sample> after(long unixMillis) {

@@ -113,10 +113,7 @@ public final class ClusterService {
 
     /** The members as far as this one knows, as a part of its status. A learner tells them too. */
     public CompletionStage<List<Member>> knownMembers(Caller caller) {
-        return caller.permitted(
-                StatusRequest.getDefaultInstance(),
-                PermissionCheck::signedIn,
-                () -> CompletableFuture.completedFuture(members(caller)));
+        return caller.telling(StatusRequest.getDefaultInstance(), () -> members(caller));
     }
 
     /** Adds a member, which is to be started afterwards. It votes when it has caught up. */

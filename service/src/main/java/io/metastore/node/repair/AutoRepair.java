@@ -234,12 +234,9 @@ public final class AutoRepair {
         repairs.incrementAndGet();
         refusals.repaired();
         String text = "repaired the cluster: member %x replaces the damaged member %x";
-        environment
-                .events()
-                .happened(
-                        LogLine.warn(text.formatted(done.getSuccessorId(), done.getId()))
-                                .fact("member-id", Long.toHexString(done.getId()))
-                                .event("repair"));
+        LogLine line = LogLine.warn(text.formatted(done.getSuccessorId(), done.getId()));
+        String id = Long.toHexString(done.getId());
+        environment.events().happened(line.fact("member-id", id).event("repair"));
         return fateOf(done.getId());
     }
 

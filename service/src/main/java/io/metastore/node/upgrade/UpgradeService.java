@@ -10,7 +10,6 @@ import io.metastore.api.admin.UpgradeStatusResponse;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.admin.VersionResponse;
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.auth.PermissionCheck;
 import io.metastore.command.Command;
 import io.metastore.command.LevelRaise;
 import io.metastore.level.Level;
@@ -133,10 +132,7 @@ public final class UpgradeService {
     }
 
     public CompletionStage<VersionResponse> version(VersionRequest request, Caller caller) {
-        return caller.permitted(
-                request,
-                PermissionCheck::signedIn,
-                () -> CompletableFuture.completedFuture(versionWithSnapshots()));
+        return caller.telling(request, this::versionWithSnapshots);
     }
 
     private VersionResponse versionWithSnapshots() {

@@ -30,24 +30,21 @@ final class EncryptingTarget implements SnapshotTarget {
 
     private WritableByteChannel plain() throws IOException {
         if (plain == null) {
-            plain =
-                    Channels.newChannel(
-                            EncryptedSnapshot.writing(
-                                    new OutputStream() {
-                                        @Override
-                                        public void write(int one) throws IOException {
-                                            write(new byte[] {(byte) one}, 0, 1);
-                                        }
-
-                                        @Override
-                                        public void write(byte[] bytes, int from, int count)
-                                                throws IOException {
-                                            target.write(ByteBuffer.wrap(bytes, from, count));
-                                        }
-                                    },
-                                    key));
+            plain = Channels.newChannel(EncryptedSnapshot.writing(new Encrypted(), key));
         }
         return plain;
+    }
+
+    private final class Encrypted extends OutputStream {
+        @Override
+        public void write(int one) throws IOException {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int count) throws IOException {
+            target.write(ByteBuffer.wrap(bytes, from, count));
+        }
     }
 
     @Override

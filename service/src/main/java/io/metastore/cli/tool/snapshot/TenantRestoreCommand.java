@@ -298,11 +298,10 @@ public final class TenantRestoreCommand {
             return TenantCommands.send(
                     call, tenants -> tenants.finishTenantRestore(finish.build()));
         } catch (ExplainedFailure e) {
+            String noSpace = EtcdError.NO_SPACE.message();
             boolean full =
                     e.getCause() instanceof StatusRuntimeException sent
-                            && EtcdError.NO_SPACE
-                                    .message()
-                                    .equals(sent.getStatus().getDescription());
+                            && noSpace.equals(sent.getStatus().getDescription());
             return afterFailure(
                     copy,
                     full
