@@ -75,10 +75,8 @@ final class TimeSpelling {
         }
         TimeZone zone = TimeZone.getTimeZone(local);
         for (boolean summer : new boolean[] {false, true}) {
-            String name =
-                    " "
-                            + zone.getDisplayName(summer, TimeZone.SHORT, Locale.US)
-                                    .toUpperCase(Locale.ROOT);
+            String shortName = zone.getDisplayName(summer, TimeZone.SHORT, Locale.US);
+            String name = " " + shortName.toUpperCase(Locale.ROOT);
             if (text.endsWith(name)) {
                 int millis = zone.getRawOffset() + (summer ? zone.getDSTSavings() : 0);
                 return text.replace(name, " " + ZoneOffset.ofTotalSeconds(millis / 1000));

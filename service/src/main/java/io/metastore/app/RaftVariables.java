@@ -48,9 +48,7 @@ final class RaftVariables {
     }
 
     private static JsonObject member(long match, boolean responds) {
-        return new JsonObject()
-                .put("match", match)
-                .put("next", match + 1)
-                .put("state", responds ? "StateReplicate" : "StateProbe");
+        String state = responds ? "StateReplicate" : "StateProbe";
+        return new JsonObject().put("match", match).put("next", match + 1).put("state", state);
     }
 }

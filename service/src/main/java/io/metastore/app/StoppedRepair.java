@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -134,12 +135,9 @@ public final class StoppedRepair {
         try (var certificates = MemberCertificates.open(config.security());
                 var calls = new BootstrapClient(certificates.peers(), CONNECT_MILLIS)) {
             int millis = PeerRequestSender.REPAIR_MILLIS_MAX;
-            var inquiry =
-                    new RepairInquiry(
-                            others,
-                            (peer, request) -> MemberIdentity.ask(calls, peer, request, millis),
-                            line -> line.to(LOG),
-                            System::nanoTime);
+            BiFunction<Peer, byte[], Optional<byte[]>> ask =
+                    (peer, request) -> MemberIdentity.ask(calls, peer, request, millis);
+            var inquiry = new RepairInquiry(others, ask, line -> line.to(LOG), System::nanoTime);
             if (!inquiry.isPossible()) {
                 LOG.fatal("cannot repair this member: that needs a cluster of three or more");
                 return Optional.empty();

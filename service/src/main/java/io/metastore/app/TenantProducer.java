@@ -26,10 +26,8 @@ final class TenantProducer {
         List<String> allowed = config.values().list("host-whitelist");
         var trust = new TenantTrust(node, certificates.clients(), certificates.peers(), allowed);
         certificates.clients().ifPresent(own -> own.admit(trust::clients));
-        node.ready()
-                .thenRunAsync(
-                        () -> trust.chains().forEach(warning -> warn(node, warning)),
-                        node.parts().environment().executors().workers());
+        Runnable warnAll = () -> trust.chains().forEach(warning -> warn(node, warning));
+        node.ready().thenRunAsync(warnAll, node.parts().environment().executors().workers());
         return trust;
     }
 

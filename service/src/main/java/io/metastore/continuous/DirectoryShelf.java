@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -45,11 +46,9 @@ public record DirectoryShelf(Path directory) implements Shelf {
             throws IOException {
         List<String> names = new ArrayList<>();
         list(folder, names::add);
+        Set<String> views = directory.getFileSystem().supportedFileAttributeViews();
         // No program can set this time back.
-        String changed =
-                directory.getFileSystem().supportedFileAttributeViews().contains("unix")
-                        ? "unix:size,ctime"
-                        : "size,lastModifiedTime";
+        String changed = views.contains("unix") ? "unix:size,ctime" : "size,lastModifiedTime";
         for (String name : names) {
             try {
                 if (name.compareTo(after) > 0) {

@@ -408,8 +408,13 @@ public final class Location {
 
     private void delete(String folder, Predicate<String> which) throws IOException {
         List<String> names = new ArrayList<>();
-        shelf.list(folder, names::add);
-        names.removeIf(name -> number(name) <= 0 || !which.test(name));
+        shelf.list(
+                folder,
+                name -> {
+                    if (number(name) > 0 && which.test(name)) {
+                        names.add(name);
+                    }
+                });
         Collections.sort(names);
         for (String name : names) {
             shelf.delete(folder + "/" + name);

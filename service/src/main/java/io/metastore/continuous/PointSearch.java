@@ -105,13 +105,11 @@ public final class PointSearch {
         Predicate<SegmentHeader> holdsEvents =
                 header -> header.getPosition().getRevision() >= revision;
         long events = firstWhere(first, chapter.getNumber(), holdsEvents);
-        long mark =
-                firstWhere(
-                        events,
-                        catalog.lastNumber(),
-                        header ->
-                                header.getRun() != chapter.getRun()
-                                        || header.getLastMark().getRevision() >= revision);
+        Predicate<SegmentHeader> holdsMark =
+                header ->
+                        header.getRun() != chapter.getRun()
+                                || header.getLastMark().getRevision() >= revision;
+        long mark = firstWhere(events, catalog.lastNumber(), holdsMark);
         for (long number : new long[] {events, mark}) {
             SegmentHeader header = readable(number);
             if (header != null
@@ -211,12 +209,9 @@ public final class PointSearch {
 
     private static RestorePoint point(
             SegmentHeader chapter, Mark mark, @Nullable Mark next, SegmentHeader holder) {
+        long usersUntil = holder.getUsersUntilMillis();
         return new RestorePoint(
-                chapter,
-                mark.getRevision(),
-                mark.getTimeMillis(),
-                next,
-                holder.getUsersUntilMillis());
+                chapter, mark.getRevision(), mark.getTimeMillis(), next, usersUntil);
     }
 
     /**

@@ -60,10 +60,8 @@ public final class BackupAgents {
         BackupSchedule backup = Objects.requireNonNull(cluster.getSpec().backup());
         ContinuousBackup settings = Objects.requireNonNull(backup.continuous());
         Names names = Names.of(cluster);
-        BackupAccess access =
-                BackupAccess.to(backup, directory(cluster, settings), false)
-                        .withKey(settings.keySecret())
-                        .asRoot(names);
+        BackupAccess place = BackupAccess.to(backup, directory(cluster, settings), false);
+        BackupAccess access = place.withKey(settings.keySecret()).asRoot(names);
         List<String> args = new ArrayList<>(List.of("backup", "run", access.address()));
         args.add("--endpoints=" + endpoints);
         args.addAll(Agents.FLAGS);

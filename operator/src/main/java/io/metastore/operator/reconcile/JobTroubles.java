@@ -40,11 +40,9 @@ public final class JobTroubles {
             // Only an event tells that the API server has rejected the pod.
             return warning(job).map(JobTroubles::start);
         }
-        return pods.stream()
-                .filter(pod -> "Pending".equals(pod.getStatus().getPhase()))
-                .flatMap(pod -> obstacle(pod).stream())
-                .findFirst()
-                .map(JobTroubles::start);
+        Stream<Pod> pending =
+                pods.stream().filter(pod -> "Pending".equals(pod.getStatus().getPhase()));
+        return pending.flatMap(pod -> obstacle(pod).stream()).findFirst().map(JobTroubles::start);
     }
 
     /** Why a pod that is restarted after each failure does not run; empty if nothing is known. */

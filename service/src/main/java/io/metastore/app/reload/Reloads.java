@@ -27,6 +27,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -247,10 +248,8 @@ public final class Reloads implements RunningSettings, AutoCloseable {
     }
 
     private static LogLine line(ReloadSettingsResponse response) {
-        String changes =
-                response.getChangedList().stream()
-                        .map(Reloads::describe)
-                        .collect(Collectors.joining(", "));
+        Stream<ChangedSetting> changed = response.getChangedList().stream();
+        String changes = changed.map(Reloads::describe).collect(Collectors.joining(", "));
         String text =
                 "reloaded the settings: " + (changes.isEmpty() ? "nothing has changed" : changes);
         return LogLine.info(text).detail("files", response.getFilesList()).event("settings");

@@ -16,6 +16,7 @@ import io.metastore.mvcc.row.KeyRange;
 import io.metastore.query.IndexedField;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -93,12 +94,9 @@ final class FieldIndex {
         long reached = state.revision();
         overtaken |= txn.compactRevision() > reached + 1;
         try (WriteBatch batch = engine.begin()) {
-            reached =
-                    txn.visitHistory(
-                            reached,
-                            txn.revision(),
-                            goesOn,
-                            (kind, stored) -> changed(batch, kind, stored));
+            BiConsumer<ChangeKind, KeyValue> onChange =
+                    (kind, stored) -> changed(batch, kind, stored);
+            reached = txn.visitHistory(reached, txn.revision(), goesOn, onChange);
             if (reached == txn.revision()) {
                 if (unread == null) {
                     removeDeleted(txn, batch, goesOn);

@@ -48,13 +48,7 @@ final class SpaceSums {
     /** With as many prefixes as anybody may ask for. */
     SpaceResponse result() {
         List<PrefixSpace> rows = new ArrayList<>();
-        groups.forEach(
-                (name, sums) ->
-                        rows.add(
-                                PrefixSpace.newBuilder()
-                                        .setPrefix(name)
-                                        .setSpace(space(sums))
-                                        .build()));
+        groups.forEach((name, sums) -> rows.add(row(name, sums)));
         rows.sort(Comparator.comparingLong(SpaceSums::bytes).reversed());
         return SpaceResponse.newBuilder()
                 .setComplete(scan.isFinished())
@@ -65,6 +59,10 @@ final class SpaceSums {
                 .setCut(rows.size() > TopLimits.ROWS_MAX)
                 .setApproximate(groups.isApproximate() || scan.isOvertaken())
                 .build();
+    }
+
+    private static PrefixSpace row(ByteString name, long[] sums) {
+        return PrefixSpace.newBuilder().setPrefix(name).setSpace(space(sums)).build();
     }
 
     private static long bytes(PrefixSpace row) {

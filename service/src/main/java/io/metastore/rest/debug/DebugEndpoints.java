@@ -38,10 +38,8 @@ public final class DebugEndpoints {
      */
     public static RouteTable table(boolean enabled) {
         var endpoints = new DebugEndpoints(enabled);
-        List<Route> routes =
-                List.of(
-                        Route.get("/debug/threads", endpoints::threads),
-                        Route.get("/debug/jfr", endpoints::recording, "seconds"));
+        Route recording = Route.get("/debug/jfr", endpoints::recording, "seconds");
+        List<Route> routes = List.of(Route.get("/debug/threads", endpoints::threads), recording);
         return new RouteTable(routes.stream().map(Route::template).toList(), routes);
     }
 

@@ -72,11 +72,8 @@ public final class OtlpTracing implements Tracing {
 
     /** The connection to the collector opens with the first batch. */
     public static Tracing start(TracingSettings settings, SpanCounts counts) {
-        SpanExporter collector =
-                OtlpGrpcSpanExporter.builder()
-                        .setEndpoint(settings.collector().toString())
-                        .setTimeout(SENDING_MAX)
-                        .build();
+        var builder = OtlpGrpcSpanExporter.builder().setEndpoint(settings.collector().toString());
+        SpanExporter collector = builder.setTimeout(SENDING_MAX).build();
         String address = settings.collector().getAuthority();
         return new OtlpTracing(
                 settings,

@@ -26,14 +26,12 @@ public record Levels(int level, int target, Optional<Instant> since) {
     /** The level alone; empty if no member has ever told it. */
     static Optional<Integer> level(
             Optional<ClusterStatus> before, Collection<MemberReport> reports) {
-        // A program that leads is not below the level, so the data must have been replaced.
-        int possible =
+        Stream<MemberLevels> ofLeader =
                 reports.stream()
                         .filter(report -> report.memberId() == report.leaderId())
-                        .flatMap(report -> report.levels().stream())
-                        .mapToInt(MemberLevels::highest)
-                        .max()
-                        .orElse(Integer.MAX_VALUE);
+                        .flatMap(report -> report.levels().stream());
+        // A program that leads is not below the level, so the data must have been replaced.
+        int possible = ofLeader.mapToInt(MemberLevels::highest).max().orElse(Integer.MAX_VALUE);
         Stream<Integer> recorded =
                 before.map(ClusterStatus::level).filter(level -> level <= possible).stream();
         return Stream.concat(recorded, told(reports).stream().map(MemberLevels::applied))

@@ -119,10 +119,8 @@ public class PodSettings {
     /** What the override file of a pod has. Text that is no JSON counts as empty. */
     static Map<String, String> overrides(Pod pod) {
         Map<String, String> values = new TreeMap<>();
-        String text =
-                pod.getMetadata()
-                        .getAnnotations()
-                        .getOrDefault(MemberProperties.OVERRIDES_ANNOTATION, "");
+        Map<String, String> annotations = pod.getMetadata().getAnnotations();
+        String text = annotations.getOrDefault(MemberProperties.OVERRIDES_ANNOTATION, "");
         try {
             JSON.readTree(text)
                     .properties()

@@ -60,13 +60,11 @@ public record Separation(String status, String reason, String message) {
     }
 
     private static Separation afterGrace(MetaStoreCluster cluster, Instant now) {
-        Instant end =
+        Optional<String> since =
                 Conditions.last(cluster, OwnClients.CONDITION)
                         .filter(condition -> condition.getStatus().equals("False"))
-                        .map(Condition::getLastTransitionTime)
-                        .map(Instant::parse)
-                        .orElse(now)
-                        .plus(GRACE);
+                        .map(Condition::getLastTransitionTime);
+        Instant end = since.map(Instant::parse).orElse(now).plus(GRACE);
         return now.isBefore(end)
                 ? new Separation(
                         "False",

@@ -76,13 +76,11 @@ public class SiteKeeper {
         if (!shown) {
             return new SiteState(Optional.empty(), tenants, List.of());
         }
+        Finding noLeader =
+                Finding.unknown(Following.CONDITION, "NoLeader", "the cluster has no leader");
         Finding following =
                 report.map(known -> Following.of(cluster, known, () -> followerTrouble(cluster)))
-                        .orElse(
-                                Finding.unknown(
-                                        Following.CONDITION,
-                                        "NoLeader",
-                                        "the cluster has no leader"));
+                        .orElse(noLeader);
         Optional<ModeReport> behind = report.filter(known -> known.mode() == Mode.Standby);
         var status =
                 new StandbyStatus(

@@ -16,6 +16,7 @@ import io.metastore.continuous.Replay;
 import io.metastore.continuous.RestorePoint;
 import io.metastore.continuous.WorkDirectory;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.util.ArrayDeque;
 import java.util.Objects;
 
@@ -75,10 +76,8 @@ public final class BackupExportCommand {
             throw new ToolFailure("cannot write to standard output");
         }
         String plural = count == 1 ? "" : "s";
-        context.console()
-                .err()
-                .printf("%d key%s of revision %d%n", count, plural, revision)
-                .flush();
+        PrintWriter err = context.console().err();
+        err.printf("%d key%s of revision %d%n", count, plural, revision).flush();
         return ExitCode.OK;
     }
 

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Proves that a continuous backup can be restored. */
@@ -215,14 +216,12 @@ public final class BackupVerifyCommand {
         }
         try (WorkDirectory room = WorkOption.open(flags);
                 var shown = new ReplayProgress(context)) {
-            Verification.run(
-                    catalog,
-                    room.path(),
-                    shown.watchers(),
+            Consumer<Verification.Result> onResult =
                     result -> {
                         shown.clear();
                         add(result);
-                    });
+                    };
+            Verification.run(catalog, room.path(), shown.watchers(), onResult);
         }
         List<String> problems = new ArrayList<>(catalog.explainedDamage());
         results.stream()
