@@ -87,8 +87,11 @@ public final class KubernetesValues {
             ByteString[] parts = MessagePart.firstTwoFields(stored);
             String apiVersion = parts[0].toStringUtf8();
             String name = parts[1].toStringUtf8();
-            ByteString object = ByteString.copyFrom(stored.toByteArray());
-            return new Kind(object, apiVersion, name, Schema.find(apiVersion, name));
+            return new Kind(
+                    ByteString.copyFrom(stored.toByteArray()),
+                    apiVersion,
+                    name,
+                    Schema.find(apiVersion, name));
         }
     }
 

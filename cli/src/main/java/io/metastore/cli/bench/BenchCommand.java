@@ -3,7 +3,6 @@ package io.metastore.cli.bench;
 import io.metastore.cli.bench.run.LoadOptions;
 import io.metastore.cli.bench.run.LoadRun;
 import io.metastore.cli.command.Command;
-import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.Flag;
 import java.util.List;
 import java.util.function.Function;
@@ -116,13 +115,14 @@ public final class BenchCommand {
     }
 
     private static Command mixed() {
-        Flag reads = Flag.integer("reads", 80, "Percentage of requests that are reads.");
         return load(
                         "mixed",
                         "Measures a mix of reads and writes and reports them separately.",
                         Loads::mixed)
                 .explained("Creates the keys first if any are missing.")
-                .with(reads, SERIALIZABLE)
+                .with(
+                        Flag.integer("reads", 80, "Percentage of requests that are reads."),
+                        SERIALIZABLE)
                 .with(KEYS)
                 .with(SIZES)
                 .examples(
@@ -178,15 +178,17 @@ public final class BenchCommand {
     }
 
     private static Command lock() {
-        Flag locks =
-                Flag.integer("locks", 1, "Number of different locks, spread over the clients.");
         return load(
                         "lock",
                         "Measures how long it takes to acquire and release a lock.",
                         Loads::lock)
                 .explained(
                         "Uses the algorithm of etcd's client libraries: each client creates a key with a lease and waits until the key before its own is deleted. One request acquires and releases the lock.")
-                .with(locks, PREFIX, TTL)
+                .with(
+                        Flag.integer(
+                                "locks", 1, "Number of different locks, spread over the clients."),
+                        PREFIX,
+                        TTL)
                 .examples(
                         "# Ten clients that compete for the same lock:",
                         "bench lock --clients 10 --total 1000",
@@ -200,13 +202,15 @@ public final class BenchCommand {
 
     private static Command load(
             String name, String summary, double defaultRate, Function<Loads, Loads.Plan> kind) {
-        return Command.of(name, "", summary, call -> run(kind, call, defaultRate, name));
-    }
-
-    private static int run(
-            Function<Loads, Loads.Plan> kind, Invocation call, double defaultRate, String name) {
-        Loads.Plan plan = kind.apply(new Loads(call.arguments(), call.context()));
-        return new LoadRun(call.context(), new LoadOptions(call.arguments(), defaultRate))
-                .run(name, plan::on);
+        return Command.of(
+                name,
+                "",
+                summary,
+                call -> {
+                    Loads.Plan plan = kind.apply(new Loads(call.arguments(), call.context()));
+                    return new LoadRun(
+                                    call.context(), new LoadOptions(call.arguments(), defaultRate))
+                            .run(name, plan::on);
+                });
     }
 }

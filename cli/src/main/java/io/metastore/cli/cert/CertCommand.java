@@ -21,7 +21,6 @@ public final class CertCommand {
     private CertCommand() {}
 
     public static Command command() {
-        Flag name = Flag.text("name", "MetaStore CA", "Common name of the authority.");
         return Command.group(
                         "cert",
                         "Creates certificates for the members and clients of a cluster.",
@@ -32,7 +31,11 @@ public final class CertCommand {
                                         CertCommand::authority)
                                 .explained(
                                         "Members and clients need ca.crt. Anyone who has ca.key can issue certificates.")
-                                .with(name)
+                                .with(
+                                        Flag.text(
+                                                "name",
+                                                "MetaStore CA",
+                                                "Common name of the authority."))
                                 .examples("cert ca"),
                         Command.of(
                                         "member",
@@ -70,8 +73,10 @@ public final class CertCommand {
     private static int member(Invocation call) {
         var files = new CertFiles(call.arguments());
         String name = call.arguments().word(0);
-        List<String> given = call.arguments().list("hosts", host -> host);
-        List<String> hosts = Stream.concat(LOCAL.stream(), given.stream()).distinct().toList();
+        List<String> hosts =
+                Stream.concat(LOCAL.stream(), call.arguments().list("hosts", host -> host).stream())
+                        .distinct()
+                        .toList();
         var profile = new CertificateProfile(name, hosts, true, files.validity(DAYS));
         String written = files.write(name, files.authority(Clock.systemUTC()).issue(profile));
         return created(call, written + ", for " + String.join(", ", hosts));

@@ -144,8 +144,11 @@ enum CommandTable {
 
     private static int version(Invocation call) {
         String release = EtcdVersion.RELEASE;
-        String api = release.substring(0, release.lastIndexOf('.'));
-        call.terminal().print("etcdctl version: %s\nAPI version: %s\n".formatted(release, api));
+        call.terminal()
+                .print(
+                        "etcdctl version: %s\nAPI version: %s\n"
+                                .formatted(
+                                        release, release.substring(0, release.lastIndexOf('.'))));
         return ExitCodes.OK;
     }
 }

@@ -81,8 +81,10 @@ public final class LoadOptions {
 
     /** The number of connections, at most one per client. */
     int connections(int members) {
-        boolean given = flags.isGiven("connections");
-        int wanted = given ? (int) flags.number("connections", 1, CLIENTS_MAX) : members;
+        int wanted =
+                flags.isGiven("connections")
+                        ? (int) flags.number("connections", 1, CLIENTS_MAX)
+                        : members;
         return flags.isGiven("clients") ? Math.min(wanted, clients(members)) : wanted;
     }
 

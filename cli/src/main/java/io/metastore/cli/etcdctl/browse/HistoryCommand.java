@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Shows all versions of a key since the last compaction, with a watch that starts in the past. */
@@ -78,10 +77,11 @@ public final class HistoryCommand {
                         Map.of("incomplete", Map.of("compactRevision", first));
                 call.print(new LineAnswer("", ByteString.EMPTY, incomplete));
             }
-            Function<KeyValue, Event> asEvent =
-                    version -> Event.newBuilder().setKv(version).build();
             // Before this revision, only the version that was current then is left.
-            show(read(first).version().stream().map(asEvent).toList());
+            show(
+                    read(first).version().stream()
+                            .map(version -> Event.newBuilder().setKv(version).build())
+                            .toList());
         }
     }
 

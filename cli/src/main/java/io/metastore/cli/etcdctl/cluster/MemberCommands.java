@@ -34,8 +34,6 @@ public final class MemberCommands {
     private MemberCommands() {}
 
     public static Command command() {
-        Flag learner =
-                Flag.bool("learner", "Add the member as a non-voting learner; promote it later.");
         return Command.group(
                 "member",
                 "Lists, adds, promotes, updates and removes members of a running cluster.",
@@ -56,7 +54,11 @@ public final class MemberCommands {
                                 MemberCommands::add)
                         .explained(
                                 "Set them as environment variables, exactly as printed, or pass the flags --name, --initial-cluster, --initial-advertise-peer-urls and --initial-cluster-state existing.")
-                        .with(PEER_URLS, learner)
+                        .with(
+                                PEER_URLS,
+                                Flag.bool(
+                                        "learner",
+                                        "Add the member as a non-voting learner; promote it later."))
                         .examples("member add m4 --peer-urls http://10.0.0.4:2380 --learner"),
                 Command.of(
                                 "promote",

@@ -24,8 +24,10 @@ record Members(List<String> endpoints, boolean complete) {
 
     /** The endpoints that the user has named, at least one. */
     static List<String> given(Invocation call) {
-        String[] given = call.arguments().text("endpoints").split(",");
-        List<String> endpoints = Stream.of(given).filter(endpoint -> !endpoint.isBlank()).toList();
+        List<String> endpoints =
+                Stream.of(call.arguments().text("endpoints").split(","))
+                        .filter(endpoint -> !endpoint.isBlank())
+                        .toList();
         if (endpoints.isEmpty()) {
             throw new CommandFailure(
                     ExitCodes.BAD_CONNECTION, "etcdclient: no available endpoints");
@@ -43,8 +45,11 @@ record Members(List<String> endpoints, boolean complete) {
         if (!isCluster(call)) {
             return chosen(call);
         }
-        var stub = call.client().stub(MaintenanceGrpc::newBlockingStub);
-        long leader = stub.status(StatusRequest.getDefaultInstance()).getLeader();
+        long leader =
+                call.client()
+                        .stub(MaintenanceGrpc::newBlockingStub)
+                        .status(StatusRequest.getDefaultInstance())
+                        .getLeader();
         Comparator<Member> leaderLast = Comparator.comparing(member -> member.getID() == leader);
         // False comes before true.
         return of(call, call.members(false).stream().sorted(leaderLast).toList());

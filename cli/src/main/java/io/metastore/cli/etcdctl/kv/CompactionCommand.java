@@ -75,9 +75,11 @@ public final class CompactionCommand {
     }
 
     private static int compact(Invocation call, long revision) {
-        boolean physical = call.arguments().isOn("physical");
         CompactionRequest request =
-                CompactionRequest.newBuilder().setRevision(revision).setPhysical(physical).build();
+                CompactionRequest.newBuilder()
+                        .setRevision(revision)
+                        .setPhysical(call.arguments().isOn("physical"))
+                        .build();
         var unused = call.kv().compact(request);
         call.terminal().print("compacted revision " + revision + "\n");
         return ExitCodes.OK;

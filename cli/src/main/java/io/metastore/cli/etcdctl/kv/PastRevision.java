@@ -33,8 +33,10 @@ final class PastRevision {
             throw new CommandFailure(ExitCodes.INTERRUPTED, TimeFlags.unknown(time, found));
         }
         if (found.getRevision() == 0) {
-            long revision = remembered(call, TimeFlags.unknown(time, found));
-            found = found.toBuilder().setRevision(revision).build();
+            found =
+                    found.toBuilder()
+                            .setRevision(remembered(call, TimeFlags.unknown(time, found)))
+                            .build();
         }
         return TimeFlags.chosen(call, time, found);
     }

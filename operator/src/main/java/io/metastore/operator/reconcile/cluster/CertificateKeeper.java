@@ -158,8 +158,10 @@ public class CertificateKeeper {
             MetaStoreCluster standIn, Authority authority, Names cluster, TenantAddress address) {
         String name = Names.of(standIn).rootSecret();
         Secret present = secret(standIn, name);
-        boolean due = present == null || authority.isOutdated(issued(present), List.of());
-        Issued issued = due ? authority.issue("root", List.of()) : issued(present);
+        Issued issued =
+                present == null || authority.isOutdated(issued(present), List.of())
+                        ? authority.issue("root", List.of())
+                        : issued(present);
         String trusted =
                 authority.own().certificate()
                         + TlsSecrets.text(root(cluster), TlsSecrets.AUTHORITY);
@@ -175,9 +177,11 @@ public class CertificateKeeper {
      * @throws IllegalStateException if there is no such secret
      */
     public Secret root(Names names) {
-        String name = names.rootSecret();
-        return find(names.namespace(), name)
-                .orElseThrow(() -> new IllegalStateException("secret " + name + " is missing"));
+        return find(names.namespace(), names.rootSecret())
+                .orElseThrow(
+                        () ->
+                                new IllegalStateException(
+                                        "secret %s is missing".formatted(names.rootSecret())));
     }
 
     public Optional<Secret> find(String namespace, String name) {

@@ -47,12 +47,16 @@ public class Journal {
     /** A member with another ID than its volume has replaced itself, maybe long ago. */
     private void recordRepair(MetaStoreCluster cluster, Step step) {
         if (step instanceof Step.MarkVolume mark && mark.volume().memberId().isPresent()) {
-            long replaced = mark.volume().memberId().getAsLong();
-            String text =
+            events.tell(
+                    cluster,
+                    "MemberRepaired",
                     ("member %x has replaced member %x in pod %d. The damaged data is in data/member/corrupt-*"
                                     + " on its volume; find the cause, and then delete it")
-                            .formatted(mark.memberId(), replaced, mark.volume().ordinal());
-            events.tell(cluster, "MemberRepaired", text, true);
+                            .formatted(
+                                    mark.memberId(),
+                                    mark.volume().memberId().getAsLong(),
+                                    mark.volume().ordinal()),
+                    true);
         }
     }
 
