@@ -14,14 +14,15 @@ public record Reloaded(
     public record ChangedSetting(String name, String previous, String value) {}
 
     public static Reloaded of(ReloadSettingsResponse response) {
-        return new Reloaded(
-                response.getFilesList(),
+        var changed =
                 response.getChangedList().stream()
                         .map(
                                 one ->
                                         new ChangedSetting(
-                                                one.getName(), one.getPrevious(), one.getValue()))
-                        .toList(),
+                                                one.getName(), one.getPrevious(), one.getValue()));
+        return new Reloaded(
+                response.getFilesList(),
+                changed.toList(),
                 response.getNeedRestartList(),
                 response.getWarningsList());
     }

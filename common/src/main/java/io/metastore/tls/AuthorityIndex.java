@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
@@ -60,13 +61,16 @@ public final class AuthorityIndex {
 
     /** Those of these authorities that have signed another one, which has a key of its own. */
     public List<X509Certificate> above(X509Certificate lower) {
-        return bySubject.getOrDefault(lower.getIssuerX500Principal(), List.of()).stream()
-                .filter(
-                        upper ->
-                                !upper.getPublicKey().equals(lower.getPublicKey())
-                                        && mayHaveIssued(upper, lower)
-                                        && Authorities.hasSigned(upper, lower))
+        return namedBy(lower)
+                .filter(upper -> !upper.getPublicKey().equals(lower.getPublicKey()))
+                .filter(upper -> mayHaveIssued(upper, lower))
+                .filter(upper -> Authorities.hasSigned(upper, lower))
                 .toList();
+    }
+
+    /** The authorities whose subject is the issuer of a certificate. */
+    private Stream<X509Certificate> namedBy(X509Certificate issued) {
+        return bySubject.getOrDefault(issued.getIssuerX500Principal(), List.of()).stream();
     }
 
     /** Whether an authority has signed itself, so that nothing is above it. */
@@ -78,12 +82,7 @@ public final class AuthorityIndex {
     /** The authorities to which a valid chain leads. */
     public List<X509Certificate> issuersOf(List<X509Certificate> chain) {
         return chain.stream()
-                .flatMap(
-                        issued ->
-                                bySubject
-                                        .getOrDefault(issued.getIssuerX500Principal(), List.of())
-                                        .stream()
-                                        .filter(authority -> mayHaveIssued(authority, issued)))
+                .flatMap(issued -> namedBy(issued).filter(upper -> mayHaveIssued(upper, issued)))
                 .distinct()
                 .filter(authority -> new Authorities(List.of(authority)).accept(chain))
                 .toList();

@@ -75,12 +75,9 @@ public final class ClusterPoint {
 
     /** An earlier release has noted only the names, and not when they were there. */
     private TenantRoll unrecorded() throws IOException {
-        var names =
-                TenantRoll.newBuilder()
-                        .setListedMillis(
-                                point.timeMillis() > 0
-                                        ? point.timeMillis()
-                                        : point.chapter().getLastMark().getTimeMillis());
+        long last = point.chapter().getLastMark().getTimeMillis();
+        long listed = point.timeMillis() > 0 ? point.timeMillis() : last;
+        var names = TenantRoll.newBuilder().setListedMillis(listed);
         for (var tenant : TenantLocations.in(catalog.location().shelf()).entrySet()) {
             if (tenant.getValue() == TenantLocations.State.REMOVED) {
                 lack(LEFT_OUT, tenant.getKey());

@@ -59,16 +59,12 @@ public final class TimeService {
         if (request.getRevisionsCount() > REVISIONS_MAX) {
             return CompletableFuture.failedStage(EtcdError.REQUEST_TOO_LARGE.exception());
         }
-        return read(
-                request,
-                request.getSerializable(),
-                caller,
-                times -> {
-                    var response = RevisionTimesResponse.newBuilder();
-                    request.getRevisionsList()
-                            .forEach(revision -> response.addUnixSeconds(times.secondOf(revision)));
-                    return response.build();
-                });
+        return read(request, request.getSerializable(), caller, times -> of(request, times));
+    }
+
+    private static RevisionTimesResponse of(RevisionTimesRequest request, TimeReader times) {
+        var seconds = request.getRevisionsList().stream().map(times::secondOf).toList();
+        return RevisionTimesResponse.newBuilder().addAllUnixSeconds(seconds).build();
     }
 
     private <T> CompletionStage<T> read(

@@ -42,11 +42,10 @@ final class OwnFailures {
         }
         if (lines.computeIfAbsent(own.getRequestCase(), first -> new Occasional(PAUSE, nanoTime))
                 .takeTurn()) {
+            String command = own.getRequestCase().name().toLowerCase(Locale.ROOT);
             LogLine line =
                     LogLine.warn("a command of this member has failed: " + cause.getMessage())
-                            .detail(
-                                    "command",
-                                    own.getRequestCase().name().toLowerCase(Locale.ROOT));
+                            .detail("command", command);
             (own.getTenant() == 0 ? line : line.detail("tenant-number", own.getTenant())).to(LOG);
         }
     }

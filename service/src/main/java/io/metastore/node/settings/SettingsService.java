@@ -44,12 +44,9 @@ public final class SettingsService {
     }
 
     public CompletionStage<LogLevelResponse> logLevel(LogLevelRequest request, Caller caller) {
-        Supplier<CompletionStage<LogLevelResponse>> operation =
-                () ->
-                        Failures.inStage(
-                                () ->
-                                        CompletableFuture.completedFuture(
-                                                settings.logLevel(request)));
+        Supplier<CompletionStage<LogLevelResponse>> now =
+                () -> CompletableFuture.completedFuture(settings.logLevel(request));
+        Supplier<CompletionStage<LogLevelResponse>> operation = () -> Failures.inStage(now);
         return request.getLogLevel().isEmpty()
                 ? caller.observing(request, operation)
                 : caller.asRoot(request, operation);

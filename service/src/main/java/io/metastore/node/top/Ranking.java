@@ -1,5 +1,6 @@
 package io.metastore.node.top;
 
+import com.google.common.primitives.Doubles;
 import io.metastore.api.admin.Load;
 import io.metastore.api.admin.TopRequest.Order;
 import io.metastore.api.admin.TopResponse;
@@ -68,11 +69,10 @@ final class Ranking {
             case BYTES -> load.getBytes();
             case EVENTS -> load.getEvents();
             case SHARE, UNRECOGNIZED ->
-                    Math.max(
+                    Doubles.max(
                             share(load.getRequests(), total.getRequests()),
-                            Math.max(
-                                    share(load.getBytes(), total.getBytes()),
-                                    share(load.getEvents(), total.getEvents())));
+                            share(load.getBytes(), total.getBytes()),
+                            share(load.getEvents(), total.getEvents()));
         };
     }
 

@@ -166,11 +166,8 @@ public final class UpgradeService {
     }
 
     private CompletionStage<FinishUpgradeResponse> finish(Survey all, Caller caller) {
-        var response =
-                FinishUpgradeResponse.newBuilder()
-                        .setPreviousLevel(all.level())
-                        .setLevel(all.targetLevel())
-                        .build();
+        var levels = FinishUpgradeResponse.newBuilder().setPreviousLevel(all.level());
+        var response = levels.setLevel(all.targetLevel()).build();
         return all.targetLevel() > all.level()
                 ? raise(all, all.targetLevel(), caller.executor()).thenApply(raised -> response)
                 : CompletableFuture.completedFuture(response);

@@ -15,6 +15,7 @@ import io.metastore.text.ExplainedFailure;
 import io.metastore.text.Times;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
 
@@ -23,6 +24,9 @@ public final class BackupPruneCommand {
     private BackupPruneCommand() {}
 
     public static Command command() {
+        Flag keep =
+                Flag.text("keep", "How far back from the newest point a restore must be possible.")
+                        .mandatory();
         return Command.of(
                         "prune",
                         "<location>",
@@ -31,12 +35,7 @@ public final class BackupPruneCommand {
                 .explained(
                         "The newest base always stays. It works on a full disk, and while an agent runs. Gaps do not count as kept time. Without --tenant, it prunes each tenant too. "
                                 + LocationOptions.DESCRIPTION)
-                .with(
-                        Flag.text(
-                                        "keep",
-                                        "How far back from the newest point a restore must be possible.")
-                                .mandatory(),
-                        Flag.bool("dry-run", "Only say what would be deleted."))
+                .with(keep, Flag.bool("dry-run", "Only say what would be deleted."))
                 .with(BackupFlags.LOCATION)
                 .with(BackupFlags.TENANT)
                 .examples("backup prune backups --keep 2d --dry-run");
@@ -82,12 +81,9 @@ public final class BackupPruneCommand {
         if (!dryRun) {
             opened.keepFrom(oldest.get());
         }
+        Instant second = RestorePoint.secondOf(oldest.get().getTimeMillis());
+        String time = Times.show(second, ZoneId.systemDefault());
         return "%s all before the base of %s, at revision %d.\n"
-                .formatted(
-                        dryRun ? "Would delete" : "Deleted",
-                        Times.show(
-                                RestorePoint.secondOf(oldest.get().getTimeMillis()),
-                                ZoneId.systemDefault()),
-                        oldest.get().getRevision());
+                .formatted(dryRun ? "Would delete" : "Deleted", time, oldest.get().getRevision());
     }
 }

@@ -118,11 +118,8 @@ public final class TenantRestoreCommand {
     private int run() {
         var brief = ListTenantsRequest.newBuilder().setBrief(true).build();
         var listing = TenantCommands.send(call, tenants -> tenants.listTenants(brief));
-        existing =
-                listing.getTenantsList().stream()
-                        .filter(tenant -> tenant.getName().equals(name))
-                        .findFirst()
-                        .orElse(null);
+        Predicate<TenantInfo> named = tenant -> tenant.getName().equals(name);
+        existing = listing.getTenantsList().stream().filter(named).findFirst().orElse(null);
         if (existing != null && existing.getMode().equals("standby")) {
             throw new ToolFailure("%s is a standby; promote it first".formatted(name));
         }
@@ -273,15 +270,9 @@ public final class TenantRestoreCommand {
     }
 
     private TenantResponse replace(BaseSteps base) {
+        var begin = BeginTenantRestoreRequest.newBuilder().setName(name).build();
         TenantInfo copy =
-                TenantCommands.send(
-                                call,
-                                tenants ->
-                                        tenants.beginTenantRestore(
-                                                BeginTenantRestoreRequest.newBuilder()
-                                                        .setName(name)
-                                                        .build()))
-                        .getTenant();
+                TenantCommands.send(call, tenants -> tenants.beginTenantRestore(begin)).getTenant();
         try (var unused = new ExitHook(() -> interrupted(copy))) {
             try (Site target = Members.site(TenantCommands.options(call).inTenant(copy.getName()));
                     Progress shown = call.context().progress("")) {
@@ -348,15 +339,10 @@ public final class TenantRestoreCommand {
 
     private void discard(TenantInfo copy) {
         try {
+            var request = RemoveTenantRequest.newBuilder().setName(copy.getName());
+            request.setClusterId(copy.getClusterId());
             var unused =
-                    TenantCommands.send(
-                            call,
-                            tenants ->
-                                    tenants.removeTenant(
-                                            RemoveTenantRequest.newBuilder()
-                                                    .setName(copy.getName())
-                                                    .setClusterId(copy.getClusterId())
-                                                    .build()));
+                    TenantCommands.send(call, tenants -> tenants.removeTenant(request.build()));
         } catch (ExplainedFailure goneOrAway) {
             // The next restore removes it.
         }
