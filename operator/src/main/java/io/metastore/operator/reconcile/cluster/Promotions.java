@@ -91,7 +91,7 @@ final class Promotions {
         }
         // Only the job knows which tenants the old primary had.
         boolean done =
-                job != null && !outdated && Standbys.coversTenants(job)
+                (job != null && !outdated && Standbys.coversTenants(job))
                         ? isPrimary(report) && JobState.of(job) == JobState.COMPLETE
                         : primary;
         if (done) {
