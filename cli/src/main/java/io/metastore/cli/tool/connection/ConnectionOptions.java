@@ -204,6 +204,12 @@ public final class ConnectionOptions {
      * @param what the command does, for the error message
      */
     public Endpoint single(String what) {
+        if (!tenant.isEmpty() && Pool.isToBeAsked(timeouts)) {
+            return endpoints().stream()
+                    .filter(one -> at(List.of(one)).whySilent().isEmpty())
+                    .findFirst()
+                    .orElse(endpoints().get(0));
+        }
         if (endpoints.size() != 1) {
             throw new ToolFailure(
                     "%s one member, but --endpoints lists %d; choose one of %s"

@@ -43,13 +43,16 @@ public record Pool(PoolFile file, ConnectionOptions credentials) {
                 PoolFile.read(file), ConnectionOptions.of(flags.without(FLAG.name())).inTenant(""));
     }
 
+    static boolean isToBeAsked(Arguments flags) {
+        return !flags.text(FLAG.name()).isEmpty() && !flags.isGiven("endpoints");
+    }
+
     /**
      * The members of the cluster that has the tenant of {@code --tenant}; null unless a pool is to
      * tell that.
      */
     static @Nullable List<Endpoint> endpointsOfTenant(Arguments flags, ConnectionOptions given) {
-        String path = flags.text(FLAG.name());
-        if (path.isEmpty() || flags.isGiven("endpoints")) {
+        if (!isToBeAsked(flags)) {
             return null;
         }
         if (given.tenant().isEmpty() || given.tenant().equals(TenantNames.DEFAULT)) {
@@ -59,7 +62,7 @@ public record Pool(PoolFile file, ConnectionOptions credentials) {
             }
             return null;
         }
-        var pool = new Pool(PoolFile.read(Path.of(path)), given.inTenant(""));
+        var pool = new Pool(PoolFile.read(Path.of(flags.text(FLAG.name()))), given.inTenant(""));
         try {
             return pool.options(pool.survey(true).owner(given.tenant()).cluster()).endpoints();
         } catch (ExplainedFailure e) {
