@@ -99,13 +99,11 @@ public final class Spending {
         }
         long written = writtenBytes(books.tenant()) + cost + moreBytes;
         if (allowance.getWrittenBytesMax() != 0 && written > allowance.getWrittenBytesMax()) {
-            books.alarms()
-                    .raise(
-                            books.tenant(),
-                            AlarmMember.newBuilder()
-                                    .setMemberID(allowance.getMemberId())
-                                    .setAlarm(AlarmType.NOSPACE)
-                                    .build());
+            var alarm =
+                    AlarmMember.newBuilder()
+                            .setMemberID(allowance.getMemberId())
+                            .setAlarm(AlarmType.NOSPACE);
+            books.alarms().raise(books.tenant(), alarm.build());
             throw EtcdError.NO_SPACE.exception();
         }
         if (kept > 0) {

@@ -92,12 +92,8 @@ final class TenantApplier {
                         && change.getValues().getPlace() == TenantPlace.COPYING;
         Register others =
                 returns ? register.with(Objects.requireNonNull(left).getNumber(), null) : register;
-        TenantRecord tenant =
-                shared(
-                        others,
-                        TenantRecord.getDefaultInstance(),
-                        TenantRules.added(others, change),
-                        change);
+        TenantRecord added = TenantRules.added(others, change);
+        TenantRecord tenant = shared(others, TenantRecord.getDefaultInstance(), added, change);
         if (returns) {
             var unused = discard(Objects.requireNonNull(left));
         }
@@ -129,11 +125,8 @@ final class TenantApplier {
             if (hasLedger) {
                 // The move that this ends may be about to yield, in the epoch that it has read.
                 StandbyState mode = part.stores().standby().applied();
-                part.stores()
-                        .standby()
-                        .put(
-                                part.context.batch(),
-                                mode.toBuilder().setEpoch((mode.getEpoch() + 2) | 1).build());
+                StandbyState next = mode.toBuilder().setEpoch((mode.getEpoch() + 2) | 1).build();
+                part.stores().standby().put(part.context.batch(), next);
             }
         }
         store.put(batch, tenant);
@@ -158,21 +151,19 @@ final class TenantApplier {
         }
         if (!rootPassword.isEmpty()) {
             var users = new AuthStore(rows);
-            UserChanges.add(
-                    users.write(rows),
+            var root =
                     AuthUserAddRequest.newBuilder()
                             .setName(AuthState.ROOT)
-                            .setHashedPassword(rootPassword)
-                            .build());
+                            .setHashedPassword(rootPassword);
+            UserChanges.add(users.write(rows), root.build());
             RoleChanges.add(
                     users.write(rows),
                     AuthRoleAddRequest.newBuilder().setName(AuthState.ROOT).build());
-            UserChanges.grantRole(
-                    users.write(rows),
+            var grant =
                     AuthUserGrantRoleRequest.newBuilder()
                             .setUser(AuthState.ROOT)
-                            .setRole(AuthState.ROOT)
-                            .build());
+                            .setRole(AuthState.ROOT);
+            UserChanges.grantRole(users.write(rows), grant.build());
             users.write(rows).enable();
         }
         rows.end();
@@ -182,12 +173,8 @@ final class TenantApplier {
     private TenantRecord set(TenantRecord before, TenantChange change) {
         Applier.Part part = partOf(before);
         boolean signsIn = part.stores().auth().state().isEnabled();
-        TenantRecord tenant =
-                shared(
-                        register,
-                        before,
-                        TenantRules.changed(register, before, change, signsIn),
-                        change);
+        TenantRecord changed = TenantRules.changed(register, before, change, signsIn);
+        TenantRecord tenant = shared(register, before, changed, change);
         store.put(batch, tenant);
         if (tenant.getLimits().getQuotaBytes() > before.getLimits().getQuotaBytes()) {
             makeRoom(tenant, change);
@@ -220,15 +207,14 @@ final class TenantApplier {
 
     private TenantRecord beginRestore(TenantRecord tenant, long seed) {
         removeCopyOf(tenant);
-        return add(
+        var copy =
                 TenantRecord.newBuilder()
                         .setNumber(register.history().getLastNumber() + 1)
                         .setName(tenant.getName() + TenantNames.RESTORE)
                         .setIdSeed(seed)
                         .setLimits(tenant.getLimits())
-                        .build(),
-                "",
-                false);
+                        .build();
+        return add(copy, "", false);
     }
 
     private TenantRecord finishRestore(TenantRecord replaced, TenantRecord copy) {

@@ -95,11 +95,8 @@ public final class TenantConnections {
             count.decrementAndGet();
             return false;
         }
-        clients.opened(
-                count.get(),
-                allowed,
-                allowed == max ? "connections" : ClientLimit.CONNECTIONS.title(),
-                tenant);
+        String limit = allowed == max ? "connections" : ClientLimit.CONNECTIONS.title();
+        clients.opened(count.get(), allowed, limit, tenant);
         open.add(channel);
         removeStranger(channel);
         ClientPipeline.moveTo(channel, memory);
@@ -190,9 +187,7 @@ public final class TenantConnections {
     }
 
     private static void dropAfter(Channel channel, long millis) {
-        var unused =
-                channel.eventLoop()
-                        .schedule(
-                                () -> ClientPipeline.drop(channel), millis, TimeUnit.MILLISECONDS);
+        Runnable drop = () -> ClientPipeline.drop(channel);
+        var unused = channel.eventLoop().schedule(drop, millis, TimeUnit.MILLISECONDS);
     }
 }

@@ -283,11 +283,8 @@ public final class EachTenant implements Health, AutoCloseable {
         }
         slot.busy = true;
         longVisits += mayTakeLong ? 1 : 0;
-        return new Visit(
-                slot,
-                slot.listed,
-                !flushing && !Objects.equals(slot.listed, slot.copied),
-                mayTakeLong);
+        boolean changed = !flushing && !Objects.equals(slot.listed, slot.copied);
+        return new Visit(slot, slot.listed, changed, mayTakeLong);
     }
 
     private void carryOut(Visit visit) {

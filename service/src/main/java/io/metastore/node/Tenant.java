@@ -15,6 +15,7 @@ import io.metastore.lease.LeaseStore;
 import io.metastore.level.Level;
 import io.metastore.metrics.Buckets;
 import io.metastore.metrics.Meters;
+import io.metastore.mvcc.HistoryReader;
 import io.metastore.node.access.Caller;
 import io.metastore.node.access.Callers;
 import io.metastore.node.access.LeaseLookup;
@@ -141,12 +142,8 @@ public final class Tenant {
                         stores.keys()::revision,
                         this::generation);
         gate = scope.gate;
-        var alarms =
-                new Alarms(
-                        stores.alarms(),
-                        proposer,
-                        environment.timer(),
-                        settings.identity().memberId());
+        TaskScheduler timer = environment.timer();
+        var alarms = new Alarms(stores.alarms(), proposer, timer, settings.identity().memberId());
         guards = scope.guards.apply(alarms);
         IntSupplier waitersMax = settings.count("max-lock-waiters");
         lockWaiters = new Waiters(() -> Math.max(1, waitersMax.getAsInt() / scope.shares));
@@ -171,24 +168,17 @@ public final class Tenant {
                         proposer,
                         environment.timer());
 
-        var reader =
-                new StateReader(
-                        stores.keys(),
-                        reads,
-                        new ResponseBuilder(messages(), environment.executors().browsing()),
-                        node.guard);
+        var pages = new ResponseBuilder(messages(), environment.executors().browsing());
+        var reader = new StateReader(stores.keys(), reads, pages, node.guard);
         callers = createCallers();
         kv = createKv();
         repeatableWrites = new RepeatableWrites(kv, reads, stores.engine(), headers);
         indexes = createIndexes();
         indexService = new IndexService(indexes, proposer, reads, settings.count("max-indexes"));
+        HistoryReader history = stores.keys().history();
         browsing =
                 new BrowseService(
-                        reader,
-                        stores.keys().history(),
-                        new Restorer(kv),
-                        indexes,
-                        environment.nanoTime());
+                        reader, history, new Restorer(kv), indexes, environment.nanoTime());
         times = new TimeService(reader, node.stores.level(), environment.wallMillis());
         space = new SpaceService(stores.keys(), node.guard, environment);
         leases = createLeases();

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What a change may make of a tenant's record. The rules depend on nothing but the register. */
@@ -146,12 +147,9 @@ public final class TenantRules {
         if (rival.isEmpty()) {
             return next;
         }
-        boolean losesClients =
-                keys(next).stream()
-                        .anyMatch(
-                                key ->
-                                        had.contains(key)
-                                                && rivals(register, next, key).findAny().isEmpty());
+        Predicate<ByteString> isOnlyItsOwn =
+                key -> had.contains(key) && rivals(register, next, key).findAny().isEmpty();
+        boolean losesClients = keys(next).stream().anyMatch(isOnlyItsOwn);
         if (next.getHostsCount() == 0 || losesClients) {
             throw new Rejected(
                     Rejection.EXISTS,

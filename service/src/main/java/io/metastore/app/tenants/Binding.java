@@ -45,11 +45,8 @@ final class Binding {
         this.channel = channel;
         this.trust = trust;
         SSLSession session = ClientTls.session(channel);
-        handshake =
-                new Handshake(
-                        session,
-                        plain(ClientTls.serverName(channel)),
-                        register.isUsed() ? trust.of(session) : OF_CLUSTER);
+        TenantChoice vouched = register.isUsed() ? trust.of(session) : OF_CLUSTER;
+        handshake = new Handshake(session, plain(ClientTls.serverName(channel)), vouched);
     }
 
     /** Null if the connection has lost its handlers, and would pass for one without TLS. */

@@ -18,6 +18,7 @@ import io.metastore.rest.routing.RestHandler;
 import io.metastore.watch.WatchHub;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
@@ -51,20 +52,14 @@ public final class TenantEdge {
         this.cluster = cluster;
         this.entered = entered;
         watches = tenant.watches();
+        AtomicInteger count = tenant.counts().connections();
         connections =
-                new TenantConnections(
-                        cluster.clients(),
-                        tenant.counts().connections(),
-                        tenant.messages(),
-                        tenant::name);
-        rules =
-                cluster.rules()
-                        .ofTenant(
-                                callers,
-                                entered
-                                        ? cluster.users()
-                                        : new CertificateUsers(
-                                                tenant.record().getAuthoritiesCount() > 0));
+                new TenantConnections(cluster.clients(), count, tenant.messages(), tenant::name);
+        CertificateUsers users =
+                entered
+                        ? cluster.users()
+                        : new CertificateUsers(tenant.record().getAuthoritiesCount() > 0);
+        rules = cluster.rules().ofTenant(callers, users);
         tenant.standby().status().onStandby(rules::demoted);
         Supplier<List<ServerServiceDefinition>> methods =
                 () -> cluster.grpc().ofTenant(tenant, callers, rules, entered);

@@ -34,6 +34,7 @@ import io.metastore.tenant.Register;
 import io.metastore.tenant.TenantChoice;
 import io.metastore.tenant.TenantRules;
 import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
@@ -47,6 +48,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,11 +81,9 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
         this.node = node;
         this.trust = trust;
         this.cluster = cluster;
-        cluster.clients()
-                .turnAway(
-                        name ->
-                                MovingTenants.turnsAway(
-                                        node.tenants().present(), Binding.plain(name)));
+        Predicate<String> away =
+                name -> MovingTenants.turnsAway(node.tenants().present(), Binding.plain(name));
+        cluster.clients().turnAway(away);
     }
 
     /** The interfaces that serve a request; null for those of "default". */
@@ -133,11 +134,9 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
             Tenant tenant = choose(binding, request, present);
             if (!tenant.isDefault()) {
                 if (tenant.phase().clients() != Clients.LET_IN && !isFinishing(tenant, channel)) {
-                    if (moving.take(
-                            routing,
-                            tenant,
-                            () -> handle(routing),
-                            () -> node.tenants().present().numbered(tenant.number()) != null)) {
+                    BooleanSupplier stays =
+                            () -> node.tenants().present().numbered(tenant.number()) != null;
+                    if (moving.take(routing, tenant, () -> handle(routing), stays)) {
                         return;
                     }
                     throw EtcdError.TENANT_GONE.exception();
@@ -305,18 +304,14 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
                 Objects.requireNonNull(
                         present.numbered(
                                 TenantRules.existing(present.register(), name).getNumber()));
-        routing.put(
-                EDGE,
-                entered.computeIfAbsent(
-                        tenant,
-                        first ->
-                                new TenantEdge(
-                                        cluster,
-                                        tenant,
-                                        tenant.callers().enteredFrom(node.tenant().callers()),
-                                        true)));
+        routing.put(EDGE, entered.computeIfAbsent(tenant, first -> enteredEdge(tenant)));
         routing.put(HealthRoutes.TENANT, name);
         requireUnchanged(tenant, present);
+    }
+
+    private TenantEdge enteredEdge(Tenant tenant) {
+        return new TenantEdge(
+                cluster, tenant, tenant.callers().enteredFrom(node.tenant().callers()), true);
     }
 
     private Credentials credentials(HttpServerRequest request) {
@@ -333,12 +328,10 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
 
     /** Whether the sender of a request to "default" may know the tenants. Never fails. */
     public CompletionStage<Boolean> isObserver(HttpServerRequest request) {
+        EventLoop loop = VertxInternals.channel(request).eventLoop();
         return node.tenant()
                 .callers()
-                .authenticate(
-                        credentials(request),
-                        origin(request),
-                        VertxInternals.channel(request).eventLoop())
+                .authenticate(credentials(request), origin(request), loop)
                 .handle((caller, failure) -> failure == null && caller.isObserver());
     }
 

@@ -335,13 +335,9 @@ public final class BackupAgent {
             }
             TenantRoll roll = tenants.get();
             if (roll != null) {
+                TenantRoll changes = Rolls.changes(moment.base() == null ? recorded : null, roll);
                 // A replay begins with a base, so each has the whole roll.
-                mark =
-                        mark.toBuilder()
-                                .setRoll(
-                                        Rolls.changes(
-                                                moment.base() == null ? recorded : null, roll))
-                                .build();
+                mark = mark.toBuilder().setRoll(changes).build();
                 recorded = roll;
             }
             writer.add(mark, position, moment.users(), moment.usersUntilMillis());

@@ -94,13 +94,9 @@ final class TenantAgent implements EachTenant.Job, Feed.Receiver {
             var spool =
                     new Spool<SegmentHeader>(
                             host, all.work, all.settings.spoolBytes(), status.spoolBytes);
-            var writer =
-                    new SegmentWriter(
-                            location,
-                            catalog,
-                            all.settings.interval(),
-                            (header, file) ->
-                                    spool.add(header, UnsafeByteOperations.unsafeWrap(file)));
+            SegmentWriter.Target target =
+                    (header, file) -> spool.add(header, UnsafeByteOperations.unsafeWrap(file));
+            var writer = new SegmentWriter(location, catalog, all.settings.interval(), target);
             opened = new Opened(location, writer, spool, new Audit(location));
         }
         return opened;

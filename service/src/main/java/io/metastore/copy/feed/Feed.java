@@ -161,12 +161,8 @@ public final class Feed implements AutoCloseable {
             }
             StatusResponse status =
                     site.ask(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance());
-            var source =
-                    new FeedReader.Source(
-                            site,
-                            etcd ? formOfEtcd : Watch.Form.FRAGMENTS,
-                            release(site, status) >= 5016,
-                            etcd);
+            Watch.Form form = etcd ? formOfEtcd : Watch.Form.FRAGMENTS;
+            var source = new FeedReader.Source(site, form, release(site, status) >= 5016, etcd);
             reader = new FeedReader(source, from, periodMillis, new Steps());
         } catch (StatusRuntimeException e) {
             throw failed(e);
@@ -311,13 +307,8 @@ public final class Feed implements AutoCloseable {
             boolean current = known.equals(now.users());
             users = known;
             usersMillis = current ? mark.getTimeMillis() : Math.max(1, usersMillis);
-            receiver.mark(
-                    new Moment(
-                            mark,
-                            known,
-                            current ? 0 : usersMillis,
-                            result == null ? null : result.base()),
-                    position);
+            Base base = result == null ? null : result.base();
+            receiver.mark(new Moment(mark, known, current ? 0 : usersMillis, base), position);
         }
     }
 

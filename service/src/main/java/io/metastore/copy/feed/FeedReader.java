@@ -283,11 +283,8 @@ final class FeedReader implements AutoCloseable {
                         true,
                         "revision %d has other events than before".formatted(step.getRevision()));
             }
-            position =
-                    position.toBuilder()
-                            .setRevision(step.getRevision())
-                            .setEventsSha256(events)
-                            .build();
+            long revision = step.getRevision();
+            position = position.toBuilder().setRevision(revision).setEventsSha256(events).build();
         }
         if (!checking) {
             receiver.events(step.setPartial(partial).build(), position);

@@ -61,11 +61,8 @@ final class LeaseFeed {
         for (int from = 0; from < fresh.size(); from += ASKED_AT_ONCE) {
             Map<Long, CompletableFuture<LeaseTimeToLiveResponse>> asked = new HashMap<>();
             for (long id : fresh.subList(from, Math.min(fresh.size(), from + ASKED_AT_ONCE))) {
-                asked.put(
-                        id,
-                        site.send(
-                                LeaseGrpc.getLeaseTimeToLiveMethod(),
-                                LeaseTimeToLiveRequest.newBuilder().setID(id).build()));
+                var request = LeaseTimeToLiveRequest.newBuilder().setID(id).build();
+                asked.put(id, site.send(LeaseGrpc.getLeaseTimeToLiveMethod(), request));
             }
             asked.forEach((id, response) -> ttls.put(id, ttl(response)));
             unnamed.addAll(asked.keySet());
@@ -102,15 +99,10 @@ final class LeaseFeed {
                 && site.host().steadyMillis() - listedMillis < LIST_MILLIS) {
             return;
         }
-        Set<Long> listed =
-                site
-                        .ask(
-                                LeaseGrpc.getLeaseLeasesMethod(),
-                                LeaseLeasesRequest.getDefaultInstance())
-                        .getLeasesList()
-                        .stream()
-                        .map(LeaseStatus::getID)
-                        .collect(Collectors.toSet());
+        List<LeaseStatus> leases =
+                site.ask(LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance())
+                        .getLeasesList();
+        Set<Long> listed = leases.stream().map(LeaseStatus::getID).collect(Collectors.toSet());
         listedMillis = site.host().steadyMillis();
         listWanted = false;
         ttls.keySet().stream().filter(id -> !listed.contains(id)).forEach(mark::addEndedLeases);

@@ -1,6 +1,7 @@
 package io.metastore.copy.feed;
 
 import com.google.protobuf.ByteString;
+import io.grpc.ClientCall;
 import io.metastore.api.etcdserverpb.WatchCreateRequest;
 import io.metastore.api.etcdserverpb.WatchProgressRequest;
 import io.metastore.api.etcdserverpb.WatchRequest;
@@ -42,21 +43,16 @@ final class Watch implements AutoCloseable {
 
     /** Watches from the first key up to {@code end}. */
     Watch(Site site, ByteString end, long revision, Form form) {
-        responses =
-                new Responses<>(
-                        site.host(),
-                        site.stream(WatchMessage.METHOD, form.bytesMax),
-                        1,
-                        WatchMessage::close);
-        responses.send(
-                WatchRequest.newBuilder()
-                        .setCreateRequest(
-                                WatchCreateRequest.newBuilder()
-                                        .setKey(Site.ALL)
-                                        .setRangeEnd(end)
-                                        .setStartRevision(revision)
-                                        .setFragment(form.fragments))
-                        .build());
+        ClientCall<WatchRequest, WatchMessage> call =
+                site.stream(WatchMessage.METHOD, form.bytesMax);
+        responses = new Responses<>(site.host(), call, 1, WatchMessage::close);
+        var watcher =
+                WatchCreateRequest.newBuilder()
+                        .setKey(Site.ALL)
+                        .setRangeEnd(end)
+                        .setStartRevision(revision)
+                        .setFragment(form.fragments);
+        responses.send(WatchRequest.newBuilder().setCreateRequest(watcher).build());
     }
 
     /** A member that has sent all events responds with none. */

@@ -160,13 +160,8 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
         }
 
         private Follower newFollower() {
-            var fresh =
-                    new Follower(
-                            source,
-                            target.inTenant(name),
-                            Objects.requireNonNull(backups).apply(name),
-                            work,
-                            status);
+            Follower.Backup backup = Objects.requireNonNull(backups).apply(name);
+            var fresh = new Follower(source, target.inTenant(name), backup, work, status);
             fresh.intoTenant();
             return fresh;
         }
@@ -197,19 +192,16 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
                             ? copy != null && !TenantFacts.isPrimary(copy)
                             : state.getMode() != Mode.PRIMARY;
             if (closed && changed && !Objects.equals(tenant.getSettings(), copied)) {
-                target.another()
-                        .call(
-                                TenantsGrpc.getSetTenantMethod(),
-                                SetTenantRequest.newBuilder()
-                                        .setName(name)
-                                        .setSettings(
-                                                tenant.getSettings().toBuilder()
-                                                        .setByHostOnly(
-                                                                tenant.getSettings()
-                                                                        .getByHostOnly())
-                                                        .setCopied(true))
-                                        .setOvercommit(true)
-                                        .build());
+                var request =
+                        SetTenantRequest.newBuilder()
+                                .setName(name)
+                                .setSettings(
+                                        tenant.getSettings().toBuilder()
+                                                .setByHostOnly(tenant.getSettings().getByHostOnly())
+                                                .setCopied(true))
+                                .setOvercommit(true)
+                                .build();
+                target.another().call(TenantsGrpc.getSetTenantMethod(), request);
                 copied = tenant.getSettings();
             }
             status.needless = tenant.getAwaitsData() && closed;
@@ -226,20 +218,16 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
             follower = newFollower();
             copied = null;
             status.seen(StandbyStatusResponse.getDefaultInstance());
-            var unused =
-                    target.another()
-                            .call(
-                                    TenantsGrpc.getAddTenantMethod(),
-                                    AddTenantRequest.newBuilder()
-                                            .setName(name)
-                                            .setSettings(
-                                                    TenantSettings.newBuilder()
-                                                            .setLimits(
-                                                                    tenant.getSettings()
-                                                                            .getLimits()))
-                                            .setAwaitsData(knowsIdle() || tenant.getAwaitsData())
-                                            .setOvercommit(true)
-                                            .build());
+            var request =
+                    AddTenantRequest.newBuilder()
+                            .setName(name)
+                            .setSettings(
+                                    TenantSettings.newBuilder()
+                                            .setLimits(tenant.getSettings().getLimits()))
+                            .setAwaitsData(knowsIdle() || tenant.getAwaitsData())
+                            .setOvercommit(true)
+                            .build();
+            var unused = target.another().call(TenantsGrpc.getAddTenantMethod(), request);
         }
 
         private void follow(boolean reads, boolean mayTakeLong) {

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,11 +126,8 @@ public final class Move {
         if (!survey.claims(name + TenantNames.RESTORE).isEmpty()) {
             throw new ExplainedFailure(TenantNames.restoring(name));
         }
-        Claim there =
-                survey.claims(name).stream()
-                        .filter(claim -> claim.cluster().equals(cluster))
-                        .findFirst()
-                        .orElse(null);
+        Predicate<Survey.Claim> isThere = claim -> claim.cluster().equals(cluster);
+        Claim there = survey.claims(name).stream().filter(isThere).findFirst().orElse(null);
         if (there == null || there.is(COPYING, GONE)) {
             beforeCopy.accept(owner);
         }
@@ -148,14 +146,10 @@ public final class Move {
                 follow(source, target, work);
             }
             StandbyStatusResponse copy = target.persist(target.inside::status);
+            Duration addressTimeout = settings.addressTimeout();
             var fence =
                     new MoveFence(
-                            pool,
-                            source,
-                            target,
-                            copy.getClusterId(),
-                            generation,
-                            settings.addressTimeout());
+                            pool, source, target, copy.getClusterId(), generation, addressTimeout);
             var unused =
                     new Switch(source.inside, target.inside, copy.getState(), fence)
                             .run(settings.timeout(), work);

@@ -158,14 +158,12 @@ final class TenantAt implements AutoCloseable {
     }
 
     void set(TenantSettings settings) {
-        var unused =
-                site.call(
-                        TenantsGrpc.getSetTenantMethod(),
-                        SetTenantRequest.newBuilder()
-                                .setName(name)
-                                .setSettings(settings)
-                                .setOvercommit(true)
-                                .build());
+        var request =
+                SetTenantRequest.newBuilder()
+                        .setName(name)
+                        .setSettings(settings)
+                        .setOvercommit(true);
+        var unused = site.call(TenantsGrpc.getSetTenantMethod(), request.build());
     }
 
     ListRepeatableWritesResponse repeatableWrites(long from) {

@@ -107,28 +107,22 @@ public final class StandbyService {
     /** The audit log shows the follower when it begins its epoch, and not each of its imports. */
     public CompletionStage<StandbyStatusResponse> importChanges(
             ImportRequest request, Caller caller) {
-        return caller.administering(
-                request,
-                () -> {
-                    if (request.getMore() && request.getData().isEmpty()) {
-                        throw new StandbyRejectedException("a part is empty");
-                    }
-                    if (request.getMore()) {
-                        requireRoom(
-                                status.now().getState(), request, Runtime.getRuntime().maxMemory());
-                    }
-                    ImportRequest known =
-                            status.takesTenants()
-                                    ? request
-                                    : request.toBuilder().clearTenants().build();
-                    return admission
-                            .admit(request.getData().size(), caller.executor())
-                            .thenCompose(
-                                    admitted ->
-                                            propose(
-                                                    Command.newBuilder().setImportPart(known),
-                                                    caller));
-                });
+        return caller.administering(request, () -> admitted(request, caller));
+    }
+
+    private CompletionStage<StandbyStatusResponse> admitted(ImportRequest request, Caller caller) {
+        if (request.getMore() && request.getData().isEmpty()) {
+            throw new StandbyRejectedException("a part is empty");
+        }
+        if (request.getMore()) {
+            requireRoom(status.now().getState(), request, Runtime.getRuntime().maxMemory());
+        }
+        ImportRequest known =
+                status.takesTenants() ? request : request.toBuilder().clearTenants().build();
+        return admission
+                .admit(request.getData().size(), caller.executor())
+                .thenCompose(
+                        admitted -> propose(Command.newBuilder().setImportPart(known), caller));
     }
 
     /** Heaps differ, so this cannot wait until the part is applied. */

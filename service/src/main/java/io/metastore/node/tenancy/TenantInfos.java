@@ -1,5 +1,6 @@
 package io.metastore.node.tenancy;
 
+import io.metastore.api.admin.StandbyState;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLoad;
 import io.metastore.api.tenant.TenantSettings;
@@ -23,6 +24,7 @@ public final class TenantInfos {
      */
     public static TenantInfo.Builder of(Tenant tenant, boolean brief) {
         TenantRecord record = tenant.record();
+        StandbyState standby = tenant.callers().gate().standby();
         TenantInfo.Builder info =
                 TenantInfo.newBuilder()
                         .setName(record.getName())
@@ -37,13 +39,7 @@ public final class TenantInfos {
                         .setLagMillis(TenantState.lagMillis(tenant))
                         .setAuthEnabled(tenant.hasAuthentication())
                         .setAwaitsData(StandbyStore.awaitsData(tenant.callers().gate().standby()))
-                        .setMode(
-                                tenant.callers()
-                                        .gate()
-                                        .standby()
-                                        .getMode()
-                                        .name()
-                                        .toLowerCase(Locale.ROOT))
+                        .setMode(standby.getMode().name().toLowerCase(Locale.ROOT))
                         .addAllAlarms(
                                 tenant.guards().alarms().raised().stream()
                                         .map(alarm -> alarm.getAlarm().name())

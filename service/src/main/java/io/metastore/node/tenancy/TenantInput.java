@@ -45,12 +45,9 @@ final class TenantInput {
     }
 
     private static String quoted(String text) {
-        return '"'
-                + ControlCharacters.escaped(
-                        text.length() > SHOWN_CHARS_MAX
-                                ? text.substring(0, SHOWN_CHARS_MAX) + "…"
-                                : text)
-                + '"';
+        String shown =
+                text.length() > SHOWN_CHARS_MAX ? text.substring(0, SHOWN_CHARS_MAX) + "…" : text;
+        return '"' + ControlCharacters.escaped(shown) + '"';
     }
 
     static String newName(String name) {

@@ -78,28 +78,24 @@ public final class TenantService {
     }
 
     public CompletionStage<TenantResponse> add(AddTenantRequest request, Caller caller) {
-        return caller.changing(
-                request,
-                PermissionCheck::root,
-                () -> {
-                    TenantChange.Builder change =
-                            input.change(
-                                            TenantInput.newName(request.getName()),
-                                            request.getSettings())
-                                    .setAction(Action.ADD)
-                                    .setAwaitsData(request.getAwaitsData())
-                                    .setCopied(isCopied(request.getSettings()))
-                                    .setQuotasBytesMax(quotasBytesMax(request.getOvercommit()))
-                                    .setTenantsMax(parts.settings().values().count("max-tenants"));
-                    TenantLimits given = change.getValues().getLimits();
-                    change.getValuesBuilder()
-                            .setIdSeed(newSeed())
-                            .setLimits(TenantLimit.defaults().toBuilder().mergeFrom(given));
-                    return hash(request.getRootPassword(), caller)
-                            .thenComposeAsync(
-                                    hash -> propose(change.setRootPassword(hash), caller),
-                                    caller.executor());
-                });
+        return caller.changing(request, PermissionCheck::root, () -> added(request, caller));
+    }
+
+    private CompletionStage<TenantResponse> added(AddTenantRequest request, Caller caller) {
+        TenantChange.Builder change =
+                input.change(TenantInput.newName(request.getName()), request.getSettings())
+                        .setAction(Action.ADD)
+                        .setAwaitsData(request.getAwaitsData())
+                        .setCopied(isCopied(request.getSettings()))
+                        .setQuotasBytesMax(quotasBytesMax(request.getOvercommit()))
+                        .setTenantsMax(parts.settings().values().count("max-tenants"));
+        TenantLimits given = change.getValues().getLimits();
+        change.getValuesBuilder()
+                .setIdSeed(newSeed())
+                .setLimits(TenantLimit.defaults().toBuilder().mergeFrom(given));
+        return hash(request.getRootPassword(), caller)
+                .thenComposeAsync(
+                        hash -> propose(change.setRootPassword(hash), caller), caller.executor());
     }
 
     private boolean isCopied(TenantSettings settings) {
@@ -154,21 +150,16 @@ public final class TenantService {
                 PermissionCheck::root,
                 () ->
                         found(request.getName(), caller)
-                                .thenCompose(
-                                        tenant -> {
-                                            TenantInfo last = TenantInfos.of(tenant, false).build();
-                                            return propose(
-                                                            change(
-                                                                    Action.REMOVE,
-                                                                    request.getName(),
-                                                                    seedOf(request.getClusterId())),
-                                                            caller)
-                                                    .thenApply(
-                                                            response ->
-                                                                    response.toBuilder()
-                                                                            .setTenant(last)
-                                                                            .build());
-                                        }));
+                                .thenCompose(tenant -> removed(tenant, request, caller)));
+    }
+
+    private CompletionStage<TenantResponse> removed(
+            Tenant tenant, RemoveTenantRequest request, Caller caller) {
+        TenantInfo last = TenantInfos.of(tenant, false).build();
+        return propose(
+                        change(Action.REMOVE, request.getName(), seedOf(request.getClusterId())),
+                        caller)
+                .thenApply(response -> response.toBuilder().setTenant(last).build());
     }
 
     public CompletionStage<TenantResponse> beginRestore(
@@ -194,36 +185,31 @@ public final class TenantService {
     }
 
     public CompletionStage<TenantResponse> place(PlaceTenantRequest request, Caller caller) {
-        return caller.changing(
-                request,
-                PermissionCheck::root,
-                () -> {
-                    TenantChange.Builder change =
-                            request.getPlace() == TenantPlace.COPYING && !request.getDiscard()
-                                    ? input.copy(request)
-                                            .setQuotasBytesMax(
-                                                    quotasBytesMax(request.getOvercommit()))
-                                            .setTenantsMax(
-                                                    parts.settings().values().count("max-tenants"))
-                                    : change(
-                                            request.getDiscard() ? Action.DISCARD : Action.PLACE,
-                                            request.getName(),
-                                            0);
-                    change.setExpectedPlaceValue(request.getExpectedPlaceValue())
-                            .setExpectedGeneration(request.getExpectedGeneration())
-                            .getValuesBuilder()
-                            .setIdSeed(seedOf(request.getClusterId()))
-                            .setPlaceValue(request.getPlaceValue())
-                            .setGeneration(request.getGeneration())
-                            .setOtherCluster(TenantInput.otherCluster(request.getOtherCluster()))
-                            .setPlacedUnixSeconds(
-                                    parts.environment().wallMillis().getAsLong() / 1000);
-                    if (change.getValues().getIdSeed() == 0) {
-                        throw TenantInput.invalid(
-                                "clusterId", "it is missing, or is that of this cluster");
-                    }
-                    return propose(change, caller);
-                });
+        return caller.changing(request, PermissionCheck::root, () -> placed(request, caller));
+    }
+
+    private CompletionStage<TenantResponse> placed(PlaceTenantRequest request, Caller caller) {
+        TenantChange.Builder change =
+                request.getPlace() == TenantPlace.COPYING && !request.getDiscard()
+                        ? input.copy(request)
+                                .setQuotasBytesMax(quotasBytesMax(request.getOvercommit()))
+                                .setTenantsMax(parts.settings().values().count("max-tenants"))
+                        : change(
+                                request.getDiscard() ? Action.DISCARD : Action.PLACE,
+                                request.getName(),
+                                0);
+        change.setExpectedPlaceValue(request.getExpectedPlaceValue())
+                .setExpectedGeneration(request.getExpectedGeneration())
+                .getValuesBuilder()
+                .setIdSeed(seedOf(request.getClusterId()))
+                .setPlaceValue(request.getPlaceValue())
+                .setGeneration(request.getGeneration())
+                .setOtherCluster(TenantInput.otherCluster(request.getOtherCluster()))
+                .setPlacedUnixSeconds(parts.environment().wallMillis().getAsLong() / 1000);
+        if (change.getValues().getIdSeed() == 0) {
+            throw TenantInput.invalid("clusterId", "it is missing, or is that of this cluster");
+        }
+        return propose(change, caller);
     }
 
     public CompletionStage<ListRepeatableWritesResponse> repeatableWrites(
@@ -435,16 +421,13 @@ public final class TenantService {
 
     private CompletionStage<Tenant> found(String name, Caller caller) {
         String checked = TenantInput.name(name);
-        return parts.reads()
-                .latest(caller.executor())
-                .thenApply(
-                        point -> {
-                            Tenants.Present present = node.tenants().present();
-                            return Objects.requireNonNull(
-                                    present.numbered(
-                                            TenantRules.existing(present.register(), checked)
-                                                    .getNumber()));
-                        });
+        return parts.reads().latest(caller.executor()).thenApply(point -> named(checked));
+    }
+
+    private Tenant named(String checked) {
+        Tenants.Present present = node.tenants().present();
+        return Objects.requireNonNull(
+                present.numbered(TenantRules.existing(present.register(), checked).getNumber()));
     }
 
     /** Without a leader, as far as this member knows. */

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -90,12 +91,9 @@ public final class TenantTrust {
                         parsed == null ? TenantAuthorities.certificate(authority) : parsed);
             }
         }
-        known =
-                new Known(
-                        register,
-                        certificates,
-                        new TenantClients(
-                                new AuthorityIndex(certificates.values()), withoutCertificates));
+        var clients =
+                new TenantClients(new AuthorityIndex(certificates.values()), withoutCertificates);
+        known = new Known(register, certificates, clients);
         roots.keySet().retainAll(certificates.keySet());
         return known;
     }
@@ -212,16 +210,12 @@ public final class TenantTrust {
         Set<String> warnings = new TreeSet<>();
         for (X509Certificate lower : intermediates(now).toList()) {
             for (X509Certificate upper : now.clients().authorities().above(lower)) {
-                owners(now, upper)
-                        .forEach(
-                                high ->
-                                        owners(now, lower)
-                                                .filter(low -> !low.equals(high))
-                                                .forEach(
-                                                        low ->
-                                                                warnings.add(
-                                                                        CHAIN.formatted(
-                                                                                high, low))));
+                Consumer<String> warn =
+                        high ->
+                                owners(now, lower)
+                                        .filter(low -> !low.equals(high))
+                                        .forEach(low -> warnings.add(CHAIN.formatted(high, low)));
+                owners(now, upper).forEach(warn);
             }
         }
         return List.copyOf(warnings);

@@ -137,10 +137,7 @@ public final class LatestChanges {
             time = Times.show(Instant.ofEpochSecond(row.second), ZoneId.systemDefault());
         }
         String change = RestoreCount.keys(row.keys) + (deletion ? " deleted" : " written");
-        call.print(
-                new LineAnswer(
-                        "%10d  %-26s  %-18s  ".formatted(row.revision, time, change),
-                        row.key,
-                        fields));
+        String columns = "%10d  %-26s  %-18s  ".formatted(row.revision, time, change);
+        call.print(new LineAnswer(columns, row.key, fields));
     }
 }

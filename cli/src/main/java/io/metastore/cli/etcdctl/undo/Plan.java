@@ -75,10 +75,8 @@ final class Plan {
             count = count.plus(all.next());
         }
         if (count.deleted() > 0) {
-            call.terminal()
-                    .alert(
-                            "This deletes %s that did not exist then."
-                                    .formatted(RestoreCount.keys(count.deleted())));
+            String deleted = RestoreCount.keys(count.deleted());
+            call.terminal().alert("This deletes %s that did not exist then.".formatted(deleted));
         }
         differences().forEachRemaining(this::show);
         boolean dry = call.arguments().isOn("dry-run");

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** The clusters of a pool, with the credentials of the command line. */
@@ -83,11 +84,9 @@ public record Pool(PoolFile file, ConnectionOptions credentials) {
     public Survey survey(boolean brief) {
         Map<String, CompletableFuture<ListTenantsResponse>> asked = new LinkedHashMap<>();
         for (String cluster : file.clusters().keySet()) {
+            Executor ownThread = task -> new Thread(task, "survey").start();
             asked.put(
-                    cluster,
-                    CompletableFuture.supplyAsync(
-                            () -> list(cluster, brief),
-                            task -> new Thread(task, "survey").start()));
+                    cluster, CompletableFuture.supplyAsync(() -> list(cluster, brief), ownThread));
         }
         var survey = new Survey(new LinkedHashMap<>(), new LinkedHashMap<>());
         asked.forEach(
@@ -123,13 +122,8 @@ public record Pool(PoolFile file, ConnectionOptions credentials) {
     /** Sends a request to where a host name leads now. */
     public void knock(String host) throws IOException {
         String scheme = file.clusters().values().iterator().next().endpoints().get(0).scheme();
+        String address = file.addressHost().isEmpty() ? host : file.addressHost();
         credentials.knock(
-                Endpoint.parse(
-                        "%s://%s:%d"
-                                .formatted(
-                                        scheme,
-                                        file.addressHost().isEmpty() ? host : file.addressHost(),
-                                        file.addressPort())),
-                host);
+                Endpoint.parse("%s://%s:%d".formatted(scheme, address, file.addressPort())), host);
     }
 }

@@ -205,11 +205,8 @@ public record PoolFile(
         }
         try {
             Path file = path.toRealPath();
-            List<String> lines =
-                    new ArrayList<>(
-                            List.of(
-                                    Files.readString(file, StandardCharsets.ISO_8859_1)
-                                            .split("(?<=\n)", -1)));
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            List<String> lines = new ArrayList<>(List.of(text.split("(?<=\n)", -1)));
             int index = Math.min(cluster.endpointsLine(), lines.size()) - 1;
             lines.add(
                     index,

@@ -25,11 +25,8 @@ public record Addresses(PoolFile pool, String command, Duration patience, Consol
 
     public static Addresses of(Pool pool, Invocation call) {
         String given = call.arguments().text(COMMAND.name());
-        return new Addresses(
-                pool.file(),
-                given.isEmpty() ? pool.file().addressCommand() : given,
-                PATIENCE,
-                call.console());
+        String command = given.isEmpty() ? pool.file().addressCommand() : given;
+        return new Addresses(pool.file(), command, PATIENCE, call.console());
     }
 
     /** The same, but the command is ended after this time. */

@@ -130,10 +130,8 @@ record HaproxyMap(PoolFile.Proxy proxy) {
             // Such a socket has no timeout of its own.
             var response = new FutureTask<>(() -> Channels.newInputStream(socket).readAllBytes());
             new Thread(response, "haproxy").start();
-            return new String(
-                            response.get(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS),
-                            StandardCharsets.UTF_8)
-                    .strip();
+            byte[] bytes = response.get(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS);
+            return new String(bytes, StandardCharsets.UTF_8).strip();
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException("HAProxy does not respond at " + proxy.socket(), e);
         } catch (InterruptedException e) {

@@ -143,10 +143,8 @@ public final class PoolCommands {
     /** Only root can change the user, and HAProxy does not start with one that is unknown. */
     private static String user() {
         try {
-            var unused =
-                    FileSystems.getDefault()
-                            .getUserPrincipalLookupService()
-                            .lookupPrincipalByName("haproxy");
+            var users = FileSystems.getDefault().getUserPrincipalLookupService();
+            var unused = users.lookupPrincipalByName("haproxy");
             return "root".equals(System.getProperty("user.name"))
                     ? "\n    user haproxy\n    group haproxy"
                     : "";

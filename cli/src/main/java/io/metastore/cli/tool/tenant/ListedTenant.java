@@ -72,18 +72,12 @@ record ListedTenant(String name, int line, TenantSettings settings, boolean hasD
     private static ListedTenant of(Scalar name, YamlSection item) throws IOException {
         String problem = TenantNames.problemOfName(name.text());
         if (!problem.isEmpty()) {
-            throw wrong(
-                    name,
-                    name.text().equals(TenantNames.DEFAULT)
-                            ? problem
-                            : "the name \"%s\" %s".formatted(name, problem));
+            boolean isDefault = name.text().equals(TenantNames.DEFAULT);
+            throw wrong(name, isDefault ? problem : "the name \"%s\" %s".formatted(name, problem));
         }
         boolean keys = item.has("keys") && !item.scalar("keys").text().equals("0");
-        return new ListedTenant(
-                name.text(),
-                name.line(),
-                settings(item),
-                keys || item.isOn("authEnabled") || item.isOn("awaitsData"));
+        boolean hasData = keys || item.isOn("authEnabled") || item.isOn("awaitsData");
+        return new ListedTenant(name.text(), name.line(), settings(item), hasData);
     }
 
     private static TenantSettings settings(YamlSection item) throws IOException {
@@ -124,11 +118,8 @@ record ListedTenant(String name, int line, TenantSettings settings, boolean hasD
 
     /** A number, or what the flag takes. */
     private static long value(TenantLimit limit, String text) {
-        return TenantFlags.value(
-                limit,
-                limit.unit() == TenantLimit.Unit.SECONDS && text.matches("\\d+")
-                        ? text + "s"
-                        : text);
+        boolean inSeconds = limit.unit() == TenantLimit.Unit.SECONDS && text.matches("\\d+");
+        return TenantFlags.value(limit, inSeconds ? text + "s" : text);
     }
 
     private static Texts texts(YamlSection item, String key, UnaryOperator<String> parser)

@@ -3,6 +3,7 @@ package io.metastore.cli.tool.tenant;
 import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantLimit;
 import io.metastore.api.TenantPhase;
+import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.tool.ExitCode;
@@ -46,11 +47,8 @@ final class PoolListing {
         survey.listings()
                 .forEach(
                         (cluster, listing) -> TenantCommands.warn(call, listing, " of " + cluster));
-        call.console()
-                .print(
-                        Form.of(call.arguments()) == Form.json
-                                ? json(survey, order, problems)
-                                : tables(survey, order));
+        boolean asJson = Form.of(call.arguments()) == Form.json;
+        call.console().print(asJson ? json(survey, order, problems) : tables(survey, order));
         problems.forEach(call.console()::error);
         return problems.isEmpty() ? ExitCode.OK : ExitCode.FAILURE;
     }
@@ -84,53 +82,37 @@ final class PoolListing {
                         "writes/s",
                         "reads/s",
                         "watchers");
-        survey.listings()
-                .forEach(
-                        (name, listing) -> {
-                            List<TenantInfo> all = listing.getTenantsList();
-                            clusters.row(
-                                    name,
-                                    all.stream()
-                                            .filter(tenant -> TenantPhase.of(tenant).holdsQuota())
-                                            .count(),
-                                    ByteSize.text(
-                                            all.stream().mapToLong(TenantInfo::getSizeBytes).sum()),
-                                    TenantText.limit(
-                                            TenantLimit.QUOTA_BYTES,
-                                            TenantFacts.promisedBytes(listing)),
-                                    TenantText.limit(
-                                            TenantLimit.QUOTA_BYTES, listing.getQuotaBytes()),
-                                    TenantText.rate(
-                                            all.stream()
-                                                    .mapToDouble(
-                                                            tenant ->
-                                                                    tenant.getLoad()
-                                                                            .getWritesPerSecond())
-                                                    .sum()),
-                                    TenantText.rate(
-                                            all.stream()
-                                                    .mapToDouble(
-                                                            tenant ->
-                                                                    tenant.getLoad()
-                                                                            .getReadsPerSecond())
-                                                    .sum()),
-                                    all.stream()
-                                            .mapToLong(tenant -> tenant.getLoad().getWatchers())
-                                            .sum());
-                        });
+        survey.listings().forEach((name, listing) -> addRow(listing, clusters, name));
         survey.failures()
                 .keySet()
                 .forEach(name -> clusters.row(name, "no response", "", "", "", "", "", ""));
+        Comparator<Survey.Claim> byTenant = Comparator.comparing(Survey.Claim::tenant, order);
         List<Survey.Claim> claims =
-                survey.claims().values().stream()
-                        .flatMap(List::stream)
-                        .sorted(Comparator.comparing(Survey.Claim::tenant, order))
-                        .toList();
+                survey.claims().values().stream().flatMap(List::stream).sorted(byTenant).toList();
         return claims.isEmpty()
                 ? clusters.toString()
                 : TenantText.table(
                                 claims.stream().map(Survey.Claim::tenant).toList(),
                                 claims.stream().map(Survey.Claim::cluster).toList())
                         + clusters;
+    }
+
+    private static void addRow(ListTenantsResponse listing, TextTable clusters, String name) {
+        List<TenantInfo> all = listing.getTenantsList();
+        clusters.row(
+                name,
+                all.stream().filter(tenant -> TenantPhase.of(tenant).holdsQuota()).count(),
+                ByteSize.text(all.stream().mapToLong(TenantInfo::getSizeBytes).sum()),
+                TenantText.limit(TenantLimit.QUOTA_BYTES, TenantFacts.promisedBytes(listing)),
+                TenantText.limit(TenantLimit.QUOTA_BYTES, listing.getQuotaBytes()),
+                TenantText.rate(
+                        all.stream()
+                                .mapToDouble(tenant -> tenant.getLoad().getWritesPerSecond())
+                                .sum()),
+                TenantText.rate(
+                        all.stream()
+                                .mapToDouble(tenant -> tenant.getLoad().getReadsPerSecond())
+                                .sum()),
+                all.stream().mapToLong(tenant -> tenant.getLoad().getWatchers()).sum());
     }
 }

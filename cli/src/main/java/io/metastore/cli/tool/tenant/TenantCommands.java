@@ -38,6 +38,7 @@ import io.metastore.result.TenantJson;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
@@ -224,13 +225,11 @@ public final class TenantCommands {
         for (Survey.Claim claim : survey.claims(request.getName())) {
             if (claim.hasTheData()
                     || survey.failures().containsKey(claim.tenant().getOtherCluster())) {
+                String where =
+                        claim.hasTheData() ? claim.cluster() : claim.tenant().getOtherCluster();
                 throw new ToolFailure(
                         "name: the tenant %s exists already, in the cluster %s"
-                                .formatted(
-                                        request.getName(),
-                                        claim.hasTheData()
-                                                ? claim.cluster()
-                                                : claim.tenant().getOtherCluster()));
+                                .formatted(request.getName(), where));
             }
         }
         requireFree(call, survey, request.getName(), request.getSettings());
@@ -241,13 +240,10 @@ public final class TenantCommands {
                                 Objects.requireNonNull(Pool.of(call.arguments())).file()
                                         ::takesTenants)
                         : named;
-        survey.silences()
-                .forEach(
-                        silence ->
-                                call.console()
-                                        .error(
-                                                "warning: the name may be taken, because "
-                                                        + silence));
+        Consumer<String> warn =
+                silence ->
+                        call.console().error("warning: the name may be taken, because " + silence);
+        survey.silences().forEach(warn);
         return cluster;
     }
 
@@ -319,6 +315,7 @@ public final class TenantCommands {
         Home home = home(call, survey -> placeFor(call, survey, request.build()));
         TenantResponse added = send(home.options(), tenants -> tenants.addTenant(request.build()));
         home.rename(request.getName(), List.of(), hosts(added.getTenant()));
+        long quota = added.getTenant().getSettings().getLimits().getQuotaBytes();
         return print(
                 call,
                 added,
@@ -326,12 +323,7 @@ public final class TenantCommands {
                         .formatted(
                                 request.getName(),
                                 home.name().isEmpty() ? "" : " to the cluster " + home.name(),
-                                TenantText.limit(
-                                        TenantLimit.QUOTA_BYTES,
-                                        added.getTenant()
-                                                .getSettings()
-                                                .getLimits()
-                                                .getQuotaBytes())));
+                                TenantText.limit(TenantLimit.QUOTA_BYTES, quota)));
     }
 
     private static int set(Invocation call) {
@@ -346,15 +338,12 @@ public final class TenantCommands {
                         .setSettings(settings)
                         .setOvercommit(flags.isOn("overcommit"));
         String named = flags.text(CLUSTER.name());
-        Home home =
-                home(
-                        call,
-                        survey -> {
-                            requireFree(call, survey, request.getName(), settings);
-                            return named.isEmpty()
-                                    ? survey.owner(request.getName()).cluster()
-                                    : named;
-                        });
+        Function<Survey, String> choice =
+                survey -> {
+                    requireFree(call, survey, request.getName(), settings);
+                    return named.isEmpty() ? survey.owner(request.getName()).cluster() : named;
+                };
+        Home home = home(call, choice);
         boolean renames = settings.hasHosts() && home.addresses() != null;
         List<String> before = renames ? hosts(get(call, home).getTenant()) : List.of();
         TenantResponse changed =
@@ -404,14 +393,9 @@ public final class TenantCommands {
         List<TenantInfo> sorted = all.getTenantsList().stream().sorted(order).toList();
         warn(call, all, "");
         if (Form.of(call.arguments()) == Form.json) {
-            call.console()
-                    .print(
-                            JsonText.line(
-                                    TenantJson.TenantList.of(
-                                            all.toBuilder()
-                                                    .clearTenants()
-                                                    .addAllTenants(sorted)
-                                                    .build())));
+            ListTenantsResponse listing =
+                    all.toBuilder().clearTenants().addAllTenants(sorted).build();
+            call.console().print(JsonText.line(TenantJson.TenantList.of(listing)));
         } else {
             call.console()
                     .print(
@@ -447,13 +431,11 @@ public final class TenantCommands {
         if (!TenantPhase.of(tenant).isRemovable()) {
             throw new ToolFailure(TenantNames.moving(tenant.getName()));
         }
+        String size = TenantText.size(tenant);
         confirm(
                 call,
                 "This deletes the tenant %s for good: %s. It has %d open connections."
-                        .formatted(
-                                tenant.getName(),
-                                TenantText.size(tenant),
-                                tenant.getLoad().getConnections()));
+                        .formatted(tenant.getName(), size, tenant.getLoad().getConnections()));
         TenantResponse removed = remove(home.options(), tenant);
         if (tenant.getPlace() == TenantPlace.HERE) {
             home.rename(tenant.getName(), hosts(tenant), List.of());
@@ -513,11 +495,8 @@ public final class TenantCommands {
     /** Returns the exit code. */
     public static int print(Invocation call, TenantResponse response, String text) {
         response.getWarningsList().forEach(warning -> call.console().error("warning: " + warning));
-        call.console()
-                .print(
-                        Form.of(call.arguments()) == Form.json
-                                ? JsonText.line(TenantJson.TenantResult.of(response))
-                                : text);
+        boolean asJson = Form.of(call.arguments()) == Form.json;
+        call.console().print(asJson ? JsonText.line(TenantJson.TenantResult.of(response)) : text);
         return ExitCode.OK;
     }
 }

@@ -45,12 +45,9 @@ final class TenantFlags {
         String replaces = withDefaults ? "" : " They replace the present ones; \"\" removes all.";
         flags.add(
                 Flag.of(Flag.Kind.LIST, "host", "Host names that lead to the tenant." + replaces));
-        flags.add(
-                Flag.of(
-                        Flag.Kind.LIST,
-                        "authority",
-                        "PEM files of the authorities whose client certificates it admits."
-                                + replaces));
+        String help =
+                "PEM files of the authorities whose client certificates it admits." + replaces;
+        flags.add(Flag.of(Flag.Kind.LIST, "authority", help));
         flags.add(
                 Flag.of(
                         Flag.Kind.BOOL,
@@ -62,11 +59,8 @@ final class TenantFlags {
                         "by-host-only",
                         "Its clients must use one of its host names, so that another tenant can have the same authority."));
         for (TenantLimit limit : TenantLimit.values()) {
-            flags.add(
-                    Flag.text(
-                            limit.flag(),
-                            withDefaults ? TenantText.limit(limit, limit.defaultValue()) : "",
-                            limit.help()));
+            String usual = withDefaults ? TenantText.limit(limit, limit.defaultValue()) : "";
+            flags.add(Flag.text(limit.flag(), usual, limit.help()));
         }
         flags.add(OVERCOMMIT);
         return flags;
@@ -90,10 +84,8 @@ final class TenantFlags {
         }
         for (TenantLimit limit : TenantLimit.values()) {
             if (flags.isGiven(limit.flag())) {
-                limit.set(
-                        settings.getLimitsBuilder(),
-                        Objects.requireNonNull(
-                                flags.orNull(limit.flag(), text -> value(limit, text))));
+                Long value = flags.orNull(limit.flag(), text -> value(limit, text));
+                limit.set(settings.getLimitsBuilder(), Objects.requireNonNull(value));
             }
         }
         return settings.build();

@@ -46,11 +46,9 @@ public final class TenantText {
 
     /** What would be lost with it. */
     public static String size(TenantInfo tenant) {
+        String plural = tenant.getKeys() == 1 ? "" : "s";
         return "%d key%s, %s with the history"
-                .formatted(
-                        tenant.getKeys(),
-                        tenant.getKeys() == 1 ? "" : "s",
-                        ByteSize.text(tenant.getSizeBytes()));
+                .formatted(tenant.getKeys(), plural, ByteSize.text(tenant.getSizeBytes()));
     }
 
     private static String used(TenantInfo tenant) {

@@ -7,6 +7,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.metastore.operator.api.ContinuousStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.MetaStoreTenant;
 import io.metastore.operator.manifest.BackupAgents;
@@ -64,10 +65,8 @@ public class TenantExtras {
                     .delete();
         }
         Optional<BackupState.Continuous> continuous = agents.observe(standIn);
-        return new BackupState(
-                Optional.empty(),
-                continuous,
-                verifier.keep(standIn, continuous.map(BackupState.Continuous::status)));
+        Optional<ContinuousStatus> status = continuous.map(BackupState.Continuous::status);
+        return new BackupState(Optional.empty(), continuous, verifier.keep(standIn, status));
     }
 
     /**
@@ -127,11 +126,8 @@ public class TenantExtras {
      * replaced.
      */
     private void hold(MetaStoreTenant tenant, String name, boolean wanted) {
-        Secret secret =
-                client.secrets()
-                        .inNamespace(tenant.getMetadata().getNamespace())
-                        .withName(name)
-                        .get();
+        String namespace = tenant.getMetadata().getNamespace();
+        Secret secret = client.secrets().inNamespace(namespace).withName(name).get();
         if (secret == null) {
             return;
         }
@@ -146,16 +142,10 @@ public class TenantExtras {
         if (held
                 ? deleted == null && secret.addFinalizer(finalizer)
                 : secret.removeFinalizer(finalizer)) {
-            var metadata =
-                    Map.of(
-                            "finalizers",
-                            secret.getFinalizers(),
-                            "resourceVersion",
-                            secret.getMetadata().getResourceVersion());
-            client.resource(secret)
-                    .patch(
-                            PatchContext.of(PatchType.JSON_MERGE),
-                            Serialization.asJson(Map.of("metadata", metadata)));
+            String version = secret.getMetadata().getResourceVersion();
+            var metadata = Map.of("finalizers", secret.getFinalizers(), "resourceVersion", version);
+            String patch = Serialization.asJson(Map.of("metadata", metadata));
+            client.resource(secret).patch(PatchContext.of(PatchType.JSON_MERGE), patch);
         }
     }
 

@@ -149,13 +149,8 @@ public class TenantKeeper {
 
     private Map<Integer, String> readyMembers(Names names) {
         Map<Integer, String> targets = new TreeMap<>();
-        client
-                .pods()
-                .inNamespace(names.namespace())
-                .withLabels(names.selector())
-                .list()
-                .getItems()
-                .stream()
+        var pods = client.pods().inNamespace(names.namespace()).withLabels(names.selector()).list();
+        pods.getItems().stream()
                 .filter(Readiness::isPodReady)
                 .flatMap(pod -> PodReports.target(pod).stream())
                 .forEach(target -> targets.put(targets.size(), target));
@@ -181,10 +176,8 @@ public class TenantKeeper {
             TenantLimits limits,
             TenantAddress address,
             boolean hadData) {
-        var settings =
-                TenantSettings.newBuilder()
-                        .setAuthorities(
-                                Texts.newBuilder().addValues(authority.own().certificate()));
+        var authorities = Texts.newBuilder().addValues(authority.own().certificate());
+        var settings = TenantSettings.newBuilder().setAuthorities(authorities);
         if (address.own()) {
             settings.setHosts(Texts.newBuilder().addValues(address.host()));
         }

@@ -118,12 +118,8 @@ public class TenantMoves {
                         .inNamespace(tenant.clusterNamespace())
                         .withName(MoveJobs.name(tenant))
                         .get();
-        var move =
-                new Move(
-                        tenant,
-                        Optional.ofNullable(job),
-                        places.at(tenant.home(), tenant),
-                        places.at(to, tenant));
+        Holding source = places.at(tenant.home(), tenant);
+        var move = new Move(tenant, Optional.ofNullable(job), source, places.at(to, tenant));
         if (move.isTakenOver() || (move.goesForward() && move.isHandingOver())) {
             places.point(tenant, to);
         } else if (move.source().is(TenantPlace.HERE) || !move.target().isSilent()) {
@@ -141,13 +137,11 @@ public class TenantMoves {
         MetaStoreTenant tenant = move.tenant();
         return !tenant.isMarkedForDeletion()
                 && tenant.clusterName().equals(move.target().name())
-                && move.source()
-                        .cluster()
-                        .filter(
-                                from ->
-                                        TenantKeeper.allows(from, tenant)
-                                                && places.lists(from, tenant.clusterName()))
-                        .isPresent();
+                && move.source().cluster().filter(from -> mayMove(from, tenant)).isPresent();
+    }
+
+    private boolean mayMove(MetaStoreCluster from, MetaStoreTenant tenant) {
+        return TenantKeeper.allows(from, tenant) && places.lists(from, tenant.clusterName());
     }
 
     /**
@@ -196,11 +190,9 @@ public class TenantMoves {
                     "%s serves the tenant, and the move ends when %s responds or is deleted"
                             .formatted(move.target().name(), source.name()));
         }
-        return end(
-                move,
-                "Moved",
-                "the tenant has moved from %s to %s"
-                        .formatted(source.name(), move.target().name()));
+        String message =
+                "the tenant has moved from %s to %s".formatted(source.name(), move.target().name());
+        return end(move, "Moved", message);
     }
 
     /** The source has sent its clients away, and no job runs. */
@@ -317,19 +309,13 @@ public class TenantMoves {
 
     /** Its log goes with it, so an event keeps its error. */
     private void deleteJob(Move move) {
-        move.job()
-                .ifPresent(
-                        job -> {
-                            if (JobState.of(job) == JobState.FAILED) {
-                                events.tell(
-                                        move.tenant(),
-                                        "MoveFailed",
-                                        troubles.firstError(job),
-                                        true);
-                            }
-                            client.resource(job)
-                                    .withPropagationPolicy(DeletionPropagation.BACKGROUND)
-                                    .delete();
-                        });
+        move.job().ifPresent(job -> deleteJob(job, move));
+    }
+
+    private void deleteJob(Job job, TenantMoves.Move move) {
+        if (JobState.of(job) == JobState.FAILED) {
+            events.tell(move.tenant(), "MoveFailed", troubles.firstError(job), true);
+        }
+        client.resource(job).withPropagationPolicy(DeletionPropagation.BACKGROUND).delete();
     }
 }

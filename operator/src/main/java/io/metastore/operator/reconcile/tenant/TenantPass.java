@@ -1,5 +1,6 @@
 package io.metastore.operator.reconcile.tenant;
 
+import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.TenantInfo;
@@ -289,25 +290,19 @@ public final class TenantPass {
             return cause.warning() && !isHere(reached)
                     ? Finding.lacks(READY, cause.reason(), cause.message())
                     : Conditions.find(tenant.statusOrNone().conditions(), READY)
-                            .map(
-                                    last ->
-                                            new Finding(
-                                                    READY,
-                                                    last.getStatus(),
-                                                    last.getReason(),
-                                                    last.getMessage(),
-                                                    false))
+                            .map(last -> unchanged(last))
                             .orElseGet(() -> Finding.lacks(READY, cause.reason(), cause.message()));
         }
         TenantAddress address = TenantAddress.of(tenant, reached.cluster());
+        String proof = "a client has read with the secret " + secretName;
         return TenantObstacle.in(
                         () -> keeper.check(reached, certificates.root(Names.of(standIn)), address))
                 .map(obstacle -> obstacle.as(READY))
-                .orElse(
-                        Finding.holds(
-                                READY,
-                                "SecretWorks",
-                                "a client has read with the secret " + secretName));
+                .orElse(Finding.holds(READY, "SecretWorks", proof));
+    }
+
+    private static Finding unchanged(Condition last) {
+        return new Finding(READY, last.getStatus(), last.getReason(), last.getMessage(), false);
     }
 
     private Finding applied() {

@@ -33,14 +33,9 @@ public class TenantPlaces {
 
     /** The clusters that a pool has now, whether or not it still lists them. */
     public List<MetaStoreCluster> clustersOf(String namespace, String pool) {
-        return client
-                .resources(MetaStoreCluster.class)
-                .inNamespace(namespace)
-                .list()
-                .getItems()
-                .stream()
-                .filter(cluster -> pool.equals(cluster.getSpec().pool()))
-                .toList();
+        List<MetaStoreCluster> clusters =
+                client.resources(MetaStoreCluster.class).inNamespace(namespace).list().getItems();
+        return clusters.stream().filter(cluster -> pool.equals(cluster.getSpec().pool())).toList();
     }
 
     /** Whether the pool of a cluster lists this name. */
@@ -66,14 +61,11 @@ public class TenantPlaces {
                 clustersOf(tenant.clusterNamespace(), pool).stream()
                         .map(cluster -> at(cluster.getMetadata().getName(), tenant))
                         .toList();
+        Comparator<Holding> preferred =
+                Comparator.comparing((Holding one) -> !one.is(TenantPlace.LEAVING))
+                        .thenComparing(one -> !one.name().equals(tenant.clusterName()));
         // An unfinished move goes on from its source.
-        Optional<Holding> owner =
-                all.stream()
-                        .filter(Holding::hasTheData)
-                        .min(
-                                Comparator.comparing((Holding one) -> !one.is(TenantPlace.LEAVING))
-                                        .thenComparing(
-                                                one -> !one.name().equals(tenant.clusterName())));
+        Optional<Holding> owner = all.stream().filter(Holding::hasTheData).min(preferred);
         if (owner.isPresent()) {
             return owner.get().name();
         }

@@ -61,14 +61,11 @@ public final class UndoBackups implements Backups {
                 use(
                         call,
                         catalog -> {
-                            read(
-                                    call,
-                                    catalog,
-                                    upTo,
+                            Predicate<Event> wanted =
                                     event ->
                                             event.getKv().getModRevision() <= upTo
-                                                    && event.getKv().getKey().startsWith(prefix),
-                                    list);
+                                                    && event.getKv().getKey().startsWith(prefix);
+                            read(call, catalog, upTo, wanted, list);
                             return ExitCodes.OK;
                         });
     }

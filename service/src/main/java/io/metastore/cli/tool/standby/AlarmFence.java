@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -96,11 +97,8 @@ final class AlarmFence implements Fence {
                 }
             }
         }
-        List<String> unseen =
-                all.stream()
-                        .filter(member -> !reached.contains(member.getID()))
-                        .map(Member::getName)
-                        .toList();
+        Predicate<Member> isUnseen = member -> !reached.contains(member.getID());
+        List<String> unseen = all.stream().filter(isUnseen).map(Member::getName).toList();
         return List.of(
                 "The alarm CORRUPT is raised in etcd: it rejects writes, and its health checks fail.",
                 "The last changes are copied.",

@@ -127,16 +127,11 @@ final class AllTenants {
             own.error(String.valueOf(e.getMessage()));
             return ExitCode.FAILURE;
         } finally {
-            errors.toString()
-                    .lines()
-                    .forEach(
-                            line ->
-                                    console.error(
-                                            "tenant %s: %s"
-                                                    .formatted(
-                                                            name,
-                                                            line.replaceFirst(
-                                                                    "^metastore: ", ""))));
+            errors.toString().lines().forEach(line -> console.error(prefixed(name, line)));
         }
+    }
+
+    private static String prefixed(String name, String line) {
+        return "tenant %s: %s".formatted(name, line.replaceFirst("^metastore: ", ""));
     }
 }

@@ -25,6 +25,7 @@ import io.metastore.copy.Site;
 import io.metastore.copy.feed.PastEvents;
 import io.metastore.copy.follower.Promotions;
 import io.metastore.text.ControlCharacters;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -161,10 +162,8 @@ final class LostCommand {
     }
 
     private void note(String line) {
-        context.console()
-                .err()
-                .printf("%s%s%n", tenant.isEmpty() ? "" : "tenant " + tenant + ": ", line)
-                .flush();
+        PrintWriter err = context.console().err();
+        err.printf("%s%s%n", tenant.isEmpty() ? "" : "tenant " + tenant + ": ", line).flush();
     }
 
     private boolean isSuccessor(Site site) {

@@ -120,10 +120,8 @@ public final class MoveCommand implements Clusters {
             }
             String to = pool.file().cluster("to", flags.text("to")).name();
             Move.Result moved = command.move(name, to);
-            return TenantCommands.print(
-                    call,
-                    TenantResponse.newBuilder().setTenant(moved.tenant()).build(),
-                    text(moved, to));
+            var response = TenantResponse.newBuilder().setTenant(moved.tenant()).build();
+            return TenantCommands.print(call, response, text(moved, to));
         } catch (Blocked e) {
             call.console().error(String.valueOf(e.getMessage()));
             return SwitchCommand.BLOCKED;
@@ -175,13 +173,10 @@ public final class MoveCommand implements Clusters {
                     "--work-dir has room for %s, but the copy may need %s; free that disk, or name another one"
                             .formatted(ByteSize.text(free), ByteSize.text(needed)));
         }
+        String size = TenantText.size(owner.tenant());
         call.note(
                 "Copying %s from %s to %s: %s."
-                        .formatted(
-                                owner.tenant().getName(),
-                                owner.cluster(),
-                                to,
-                                TenantText.size(owner.tenant())));
+                        .formatted(owner.tenant().getName(), owner.cluster(), to, size));
         if (owner.tenant().getAuthEnabled() && !hasLevelOfTokens(to)) {
             warn(
                     "%s is below level 8, so clients with a password must sign in again after the move"

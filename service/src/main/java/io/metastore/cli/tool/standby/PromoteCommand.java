@@ -1,6 +1,7 @@
 package io.metastore.cli.tool.standby;
 
 import io.metastore.api.TenantFacts;
+import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.ChangeModeRequest.Action;
 import io.metastore.api.admin.StandbyState;
 import io.metastore.api.admin.StandbyState.Mode;
@@ -143,10 +144,9 @@ final class PromoteCommand {
         if (!twoPrimaries && before.getState().getMode() == Mode.STANDBY) {
             requireNoPrimary(cluster, before.getState());
         }
-        StandbyStatusResponse after =
-                site.changeMode(
-                        Site.change(Action.FORCE_PROMOTE, before)
-                                .setAllowTwoPrimaries(twoPrimaries));
+        ChangeModeRequest.Builder promotion =
+                Site.change(Action.FORCE_PROMOTE, before).setAllowTwoPrimaries(twoPrimaries);
+        StandbyStatusResponse after = site.changeMode(promotion);
         String old = after.getState().getPrimary();
         console.print(
                 """

@@ -77,12 +77,10 @@ record Sites(Site source, Site target, ConnectionOptions from, ConnectionOptions
     }
 
     private static Sites of(ConnectionOptions from, ConnectionOptions to) {
+        Site standby = Members.site(new MemberDialer(List.of(to, to.withUserOf(from)), "--"));
         // A standby has the users of its primary, from the first copy on.
         return new Sites(
-                Members.site(new MemberDialer(List.of(from), "--from-")),
-                Members.site(new MemberDialer(List.of(to, to.withUserOf(from)), "--")),
-                from,
-                to);
+                Members.site(new MemberDialer(List.of(from), "--from-")), standby, from, to);
     }
 
     @Override

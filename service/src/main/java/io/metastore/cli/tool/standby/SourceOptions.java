@@ -7,6 +7,7 @@ import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.connection.TenantCalls;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Options for connecting to the cluster that the data comes from. */
 final class SourceOptions {
@@ -70,12 +71,9 @@ final class SourceOptions {
             throw new ToolUsageException(
                     "--from-user needs a password; set METASTORE_FROM_PASSWORD, or use --from-password-file");
         }
-        return target.forOther(
-                        endpoints,
-                        name ->
-                                name.equals("insecure-transport")
-                                        ? "true"
-                                        : flags.text("from-" + name))
+        UnaryOperator<String> fromFlags =
+                name -> name.equals("insecure-transport") ? "true" : flags.text("from-" + name);
+        return target.forOther(endpoints, fromFlags)
                 .inTenant(TenantCalls.named(flags, "from-tenant"));
     }
 }

@@ -52,17 +52,13 @@ final class SwitchCommand {
     }
 
     static Command command() {
+        StandbyCommands.Waiting action =
+                call -> new SwitchCommand(call.console(), call.terminal(), call.arguments()).run();
         return Command.of(
                         "switch",
                         "",
                         "Makes the standby the primary in place of --from, without losing anything.",
-                        StandbyCommands.waiting(
-                                call ->
-                                        new SwitchCommand(
-                                                        call.console(),
-                                                        call.terminal(),
-                                                        call.arguments())
-                                                .run()))
+                        StandbyCommands.waiting(action))
                 .explained(
 """
 It checks both clusters, says what it will do, and asks. Writes pause for a moment. Until the last step, --abort undoes it. After an interruption, repeat it.
@@ -131,10 +127,8 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             names.forEach(alone::remove);
             AllTenants.warn(console, "left out, because the source has no such tenants", alone);
             Arguments checking = flags.with("dry-run", "true");
-            int exitCode =
-                    Math.max(
-                            new SwitchCommand(console, terminal, checking).switchOne(sites),
-                            each(shared, names, checking));
+            int ofDefault = new SwitchCommand(console, terminal, checking).switchOne(sites);
+            int exitCode = Math.max(ofDefault, each(shared, names, checking));
             if (exitCode != ExitCode.OK) {
                 return exitCode;
             }
@@ -226,16 +220,12 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
                             .formatted(sites.target()));
         }
         long sourceId = state.getPrimaryClusterId();
-        var etcd =
-                new AlarmFence(
-                        sites,
-                        sourceId,
-                        standby.getClusterId(),
-                        new AlarmFence.Stop(
-                                flags.text("stop-command"),
-                                flags.duration("stop-timeout"),
-                                flags.isOn("source-stopped")),
-                        console);
+        var stop =
+                new AlarmFence.Stop(
+                        flags.text("stop-command"),
+                        flags.duration("stop-timeout"),
+                        flags.isOn("source-stopped"));
+        var etcd = new AlarmFence(sites, sourceId, standby.getClusterId(), stop, console);
         boolean stopped = !abort && etcd.hasStoppedSealed(state);
         Fence fence =
                 stopped || isEtcd(sites, state)
