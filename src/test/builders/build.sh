@@ -105,7 +105,7 @@ provide_pool-clients() {
     lock pool-clients-1
     [[ ! -f $target/complete ]] || return 0
     python3 -m venv --clear "$target"
-    retry "$target/bin/pip" -q install 'patroni[etcd3,psycopg2-binary]==4.1.0' 'aetcd==1.0.0'
+    retry "$target/bin/pip" -q install 'patroni[etcd3,psycopg2-binary]==4.1.6' 'aetcd==1.0.0'
     retry npm install --silent --prefix "$target" etcd3@1.1.2
     touch "$target/complete"
 }

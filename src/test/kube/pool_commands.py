@@ -100,7 +100,8 @@ def one_thing(pool: Pool) -> None:
         pool.run("put", "late", "2", "--tenant", "acme")
         says("the plan of undo", pool.run("undo", "late", "--tenant", "acme", "--pool", pool.file), "late")
         says("the result", pool.run("snapshot", "save", pool.directory / "acme.db", "--tenant", "acme"), "acme.db")
-        expect("the value", output([*pool.etcdctl("acme"), "get", "late", "--print-value-only"]), "2\n")
+        pool.run("defrag", "--tenant", "acme")
+        pool.run("snapshot", "save", pool.directory / "all.db", "--endpoints", f"https://{pool.clusters['b'].endpoints()[0]}")
         own = pool.ask("a", "GET", "status", None, {"Metastore-Tenant": "acme"})[1]["data"]["own"]
         expect("what the old cluster tells its console", (own["place"], own["otherCluster"]), ("gone", "b"))
     with Step("a drain that was killed is repeated, and new tenants stay away"):
@@ -114,6 +115,10 @@ def one_thing(pool: Pool) -> None:
     with Step("a removal takes what moves have left"):
         pool.run("tenant", "remove", "shop", "--yes")
         expect("the places", [pool.state(cluster, "shop") for cluster in "ab"], ["", ""])
+    with Step("a restore adds the tenant that the pool lacks, with its address"):
+        pool.run("tenant", "remove", "acme", "--yes")
+        pool.run("tenant", "restore", "acme", pool.directory / "all.db", "--work-dir", pool.directory)
+        expect("the value", output([*pool.etcdctl("acme"), "get", "late", "--print-value-only"]), "2\n")
 
 
 def reload(pool: Pool) -> None:

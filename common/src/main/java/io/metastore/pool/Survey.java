@@ -100,7 +100,7 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
                         .noneMatch(other -> other.hasTheData() && copy.succeeds(other.tenant()));
     }
 
-    /** Whether a tenant has been removed during its move, so that only copies are left. */
+    /** Whether the source of a move has lost the tenant, so that only copies are left. */
     public boolean isOrphaned(String name) {
         List<Claim> claims = claims(name);
         return claims.stream().anyMatch(claim -> claim.is(COPYING, ARRIVING))
@@ -118,7 +118,13 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
                 .filter(claim -> claim.succeeds(owner.tenant()))
                 .map(Claim::cluster)
                 .findFirst()
-                .orElse(owner.tenant().getOtherCluster());
+                .orElse(isForgotten(owner) ? "" : owner.tenant().getOtherCluster());
+    }
+
+    /** Whether it is being copied to a cluster that is not in the pool. */
+    public boolean isForgotten(Claim source) {
+        String to = source.tenant().getOtherCluster();
+        return source.is(SENDING) && !listings.containsKey(to) && !failures.containsKey(to);
     }
 
     /** The source of a move whose target has taken over, until that is finished; otherwise null. */
@@ -143,23 +149,30 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
                                                         > source.tenant().getGeneration());
     }
 
+    /** Those that take the tenant for theirs. */
+    public static List<Claim> owners(List<Claim> claims) {
+        return claims.stream()
+                .filter(claim -> claim.hasTheData() && !isOutranked(claim, claims))
+                .toList();
+    }
+
     /** Why several clusters take the tenant for theirs; empty if they do not. */
     public static String conflict(List<Claim> claims) {
-        List<Claim> owners =
-                claims.stream()
-                        .filter(claim -> claim.hasTheData() && !isOutranked(claim, claims))
-                        .toList();
+        List<Claim> owners = owners(claims);
         boolean sound =
                 owners.stream().map(claim -> claim.tenant().getClusterId()).distinct().count() < 2
                         && owners.stream().filter(Claim::isPrimary).count() < 2;
         return sound
                 ? ""
-                : "the tenant %s is in the clusters %s, each with data of its own. Remove one with metastore tenant remove --cluster"
+                : "the tenant %s is in the clusters %s, each with data of its own. %s one with metastore tenant remove --cluster"
                         .formatted(
                                 owners.get(0).tenant().getName(),
                                 owners.stream()
                                         .map(Claim::cluster)
-                                        .collect(Collectors.joining(" and ")));
+                                        .collect(Collectors.joining(" and ")),
+                                owners.stream().allMatch(claim -> claim.phase().isRemovable())
+                                        ? "Remove"
+                                        : "End its move with metastore tenant move --abort, and then remove");
     }
 
     /**
@@ -168,16 +181,23 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
     public String remainder(List<Claim> claims) {
         for (Claim claim : claims) {
             String name = claim.tenant().getName();
-            if (isStray(claim, claims) && !failures.containsKey(claim.tenant().getOtherCluster())) {
+            if (isOrphaned(name) && claim.is(COPYING, ARRIVING)) {
+                String promotion =
+                        claim.is(ARRIVING)
+                                ? "If the source is lost, run metastore standby promote --tenant %s there, and then tenant move --to %s. "
+                                        .formatted(name, claim.cluster())
+                                : "";
+                return "only a copy of %1$s is left, in the cluster %2$s. %3$sTo delete it, run metastore tenant move %1$s --abort --target-gone"
+                        .formatted(name, claim.cluster(), promotion);
+            } else if (claim.is(ARRIVING) && !isStray(claim, claims)) {
+                return "the clients of %1$s wait for its move. Unless that still runs, repeat metastore tenant move %1$s --to %2$s"
+                        .formatted(name, claim.cluster());
+            } else if (isStray(claim, claims)
+                    && !failures.containsKey(claim.tenant().getOtherCluster())) {
                 return "the cluster %1$s has a copy of %2$s from a move that was undone. Remove it with metastore tenant move %2$s --abort"
                         .formatted(claim.cluster(), name);
             } else if (claim.is(LEAVING, YIELDED)) {
-                String clients =
-                        isOutranked(claim, claims)
-                                ? "the move of %1$s is not finished"
-                                : "the clients of %1$s wait for its move";
-                return (clients
-                                + ". Unless that still runs, repeat metastore tenant move %1$s --to %2$s")
+                return "the move of %1$s is not finished. Unless it still runs, repeat metastore tenant move %1$s --to %2$s"
                         .formatted(name, claim.tenant().getOtherCluster());
             }
         }
@@ -208,6 +228,9 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
     }
 
     private ExplainedFailure missing(String name) {
+        if (isOrphaned(name)) {
+            return new ExplainedFailure(remainder(claims(name)));
+        }
         return new ExplainedFailure(
                 failures.isEmpty()
                         ? "no cluster of the pool has the tenant %s; see metastore tenant list --pool"

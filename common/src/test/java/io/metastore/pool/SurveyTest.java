@@ -87,6 +87,17 @@ class SurveyTest {
     }
 
     @Test
+    void clients_that_wait_for_a_move_are_reported() {
+        Survey survey =
+                of(
+                        acme(7, TenantPlace.HERE, "primary", 0),
+                        acme(7, TenantPlace.ARRIVING, "standby", 1));
+
+        assertThat(survey.remainder(survey.claims("acme")))
+                .contains("the clients of acme wait", "--to b");
+    }
+
+    @Test
     void a_tenant_that_is_gone_takes_no_quota() {
         assertThat(
                         of(

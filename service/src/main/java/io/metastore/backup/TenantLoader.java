@@ -64,7 +64,7 @@ public final class TenantLoader {
         if (data != null) {
             data.accept(new TenantEngine(engine, number, () -> {}));
         }
-        if (given.getPlace() == TenantPlace.LEAVING) {
+        if (data != null && given.getPlace() == TenantPlace.LEAVING) {
             try (WriteBatch batch = new TenantEngine(engine, number, () -> {}).begin()) {
                 StandbyStore.yieldTo(batch, given.getOtherCluster());
                 batch.commit();
@@ -113,6 +113,8 @@ public final class TenantLoader {
                         .setName(tenant.getName())
                         .setIdSeed(seed)
                         .setGeneration(tenant.getGeneration())
+                        .setPlace(tenant.getPlace())
+                        .setOtherCluster(tenant.getOtherCluster())
                         .setOpen(settings.getOpen())
                         .addAllHosts(settings.getHosts().getValuesList())
                         .setLimits(

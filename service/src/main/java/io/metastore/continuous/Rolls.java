@@ -1,6 +1,8 @@
 package io.metastore.continuous;
 
+import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.TenantInfo;
+import io.metastore.api.tenant.TenantPlace;
 import io.metastore.feed.Changes;
 import io.metastore.feed.Position;
 import io.metastore.feed.SegmentHeader;
@@ -44,12 +46,16 @@ public final class Rolls {
         return changes.addAllRemoved(known.keySet()).build();
     }
 
+    /** Of a move, it keeps only that another cluster may have taken over. */
     private static TenantInfo entry(TenantInfo tenant) {
+        boolean yielded = TenantPhase.of(tenant) == TenantPhase.YIELDED;
         return TenantInfo.newBuilder()
                 .setName(tenant.getName())
                 .setClusterId(tenant.getClusterId())
                 .setRevision(tenant.getRevision())
                 .setGeneration(tenant.getGeneration())
+                .setPlace(yielded ? TenantPlace.LEAVING : TenantPlace.HERE)
+                .setOtherCluster(yielded ? tenant.getOtherCluster() : "")
                 .build();
     }
 

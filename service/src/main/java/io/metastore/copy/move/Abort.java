@@ -32,16 +32,20 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
     private static final long AWAIT_BACK_MILLIS = 3000;
 
     /**
-     * Returns where the tenant stays; null if it had been removed, and only copies were left.
+     * Returns where the tenant stays; null if only copies were left, which are removed.
      *
      * @param targetGone whether a person vouches that the target never serves the tenant
      */
     public @Nullable Claim run(boolean targetGone) {
         Survey survey = pool.survey();
         List<Claim> copies = copies(survey, Long.MAX_VALUE);
-        if (survey.isOrphaned(name)) {
+        if (survey.isOrphaned(name) && targetGone) {
             copies.forEach(this::discard);
             return null;
+        }
+        if (!Survey.conflict(survey.claims(name)).isEmpty()) {
+            Survey.owners(survey.claims(name)).forEach(claim -> settle(claim, copies, targetGone));
+            survey = pool.survey();
         }
         Claim owner = survey.owner(name);
         if (survey.left(name) != null || owner.is(ARRIVED)) {
@@ -72,6 +76,18 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
                     .formatted(giveBack(owner, copies, generation, false).cluster());
         } catch (ExplainedFailure e) {
             throw e instanceof Blocked ? e : cannot(e);
+        }
+    }
+
+    /** Ends the move of one of several that have data of their own, so that it can be removed. */
+    private void settle(Claim claim, List<Claim> copies, boolean targetGone) {
+        try (var owner = new TenantAt(pool, claim.cluster(), name)) {
+            if (!claim.phase().isRemovable()) {
+                var unused =
+                        claim.is(ARRIVED)
+                                ? owner.settle(0)
+                                : takeBack(owner, copies, Long.MAX_VALUE, targetGone);
+            }
         }
     }
 

@@ -106,10 +106,10 @@ public final class Move {
             String silence =
                     "the cluster %s does not respond: %s"
                             .formatted(cluster, survey.failures().get(cluster));
-            throw owner.is(LEAVING, YIELDED)
+            throw owner.is(SENDING, LEAVING, YIELDED)
                     ? new Blocked(
                             silence
-                                    + "\nClients wait. Repeat the command when it is back, or undo the move with --abort.")
+                                    + "\nClients may wait. Repeat the command when it is back, or undo the move with --abort.")
                     : new ExplainedFailure(silence);
         }
         Claim left = survey.left(name);
@@ -127,6 +127,9 @@ public final class Move {
             throw new ExplainedFailure(TenantNames.restoring(name));
         }
         Predicate<Survey.Claim> isThere = claim -> claim.cluster().equals(cluster);
+        if (survey.isForgotten(owner)) {
+            var unused = abort.run(false);
+        }
         Claim there = survey.claims(name).stream().filter(isThere).findFirst().orElse(null);
         if (there == null || there.is(COPYING, GONE)) {
             beforeCopy.accept(owner);

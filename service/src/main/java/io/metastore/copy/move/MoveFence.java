@@ -1,5 +1,6 @@
 package io.metastore.copy.move;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.tenant.ListRepeatableWritesResponse;
 import io.metastore.api.tenant.TenantInfo;
@@ -104,7 +105,7 @@ final class MoveFence implements Fence {
                                     .formatted(name, target.cluster, obstacle));
                 }
                 host.sleep(KNOCK_MILLIS);
-                var still = requireOwn(source.read(), seen);
+                requireOwn(source.read(), seen);
                 copy.catchUp(check);
             }
         }
@@ -123,6 +124,7 @@ final class MoveFence implements Fence {
         }
     }
 
+    @CanIgnoreReturnValue
     private TenantInfo requireOwn(TenantInfo original, TenantInfo copy) {
         if (original.getGeneration() >= generation
                 || copy.getGeneration() != generation

@@ -211,6 +211,42 @@ class MoveTest {
     }
 
     @Test
+    void a_target_that_returns_after_it_was_given_up_can_be_removed() throws IOException {
+        try (Pool pool = pool(1)) {
+            PoolCluster target = pool.clusters.get("b");
+            Pool.Run move = pool.move("b");
+            awaitPhase(pool, "b", TenantPhase.ARRIVED);
+            move.machine.kill();
+            target.down = true;
+            pool.vouch();
+            assertThat(pool.abort(true).failure()).isEmpty();
+            target.down = false;
+
+            assertThat(pool.move("a").failure().orElseThrow())
+                    .hasMessageContaining("--abort, and then remove one");
+            assertThat(pool.abort(false).failure().orElseThrow())
+                    .hasMessageContaining("Remove one");
+            target.change(PoolCluster.change(Action.REMOVE, TENANT));
+
+            assertThat(pool.move("a").failure()).isEmpty();
+        }
+    }
+
+    @Test
+    void an_abort_keeps_the_copy_of_a_source_that_is_lost() throws IOException {
+        try (Pool pool = pool(1)) {
+            Pool.Run move = pool.move("b");
+            awaitPhase(pool, "b", TenantPhase.ARRIVING);
+            move.machine.kill();
+            pool.clusters.get("a").restore(null);
+
+            assertThat(pool.abort(false).failure().orElseThrow())
+                    .hasMessageContaining("standby promote --tenant acme");
+            assertThat(pool.phase("b")).isEqualTo(TenantPhase.ARRIVING);
+        }
+    }
+
+    @Test
     void a_full_work_directory_ends_the_move() throws IOException {
         try (Pool pool = pool(1)) {
             Pool.Run move = pool.move("b");

@@ -173,6 +173,12 @@ final class Pool implements AutoCloseable {
         assertThat(writers).as("clusters that take writes").isLessThan(2);
     }
 
+    /** A person says that a target never serves the tenant, and may be wrong. Ends the clients. */
+    void vouch() {
+        machines.get(0).kill();
+        clusters.values().forEach(cluster -> cluster.observer = () -> {});
+    }
+
     /** Replaces a cluster by what a snapshot of this moment restores. */
     void restore(String cluster) {
         try {

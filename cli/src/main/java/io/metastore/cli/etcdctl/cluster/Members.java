@@ -9,6 +9,7 @@ import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.flags.Flag;
 import io.metastore.cli.tool.MemberWithoutUrl;
+import io.metastore.cli.tool.connection.Pool;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,6 +25,9 @@ record Members(List<String> endpoints, boolean complete) {
 
     /** The endpoints that the user has named, at least one. */
     static List<String> given(Invocation call) {
+        if (Pool.isToBeAsked(call.arguments())) {
+            return call.endpoints();
+        }
         List<String> endpoints =
                 Stream.of(call.arguments().text("endpoints").split(","))
                         .filter(endpoint -> !endpoint.isBlank())

@@ -7,6 +7,7 @@ import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
 import io.metastore.cli.tool.ToolFailure;
+import io.metastore.cli.tool.connection.Pool;
 import io.metastore.cli.tool.transfer.ReceivedSnapshot;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -33,6 +34,9 @@ public final class SnapshotCommand {
     private static int save(Invocation call) {
         String name = call.word("snapshot save expects one argument <filename>");
         List<String> endpoints = Members.given(call);
+        if (Pool.isToBeAsked(call.arguments())) {
+            endpoints = endpoints.subList(0, 1);
+        }
         if (endpoints.size() > 1) {
             throw failed(
                     "snapshot must be requested to one selected node, not multiple [%s]"

@@ -51,6 +51,7 @@ public record Contexts(String current, Map<String, Map<String, String>> all) {
             merged.putAll(environment);
         } else {
             environment.forEach(merged::putIfAbsent);
+            merged.remove("METASTORE_POOL");
         }
         return merged;
     }

@@ -204,7 +204,7 @@ public final class ConnectionOptions {
      * @param what the command does, for the error message
      */
     public Endpoint single(String what) {
-        if (!tenant.isEmpty() && Pool.isToBeAsked(timeouts)) {
+        if (Pool.isToBeAsked(timeouts)) {
             return endpoints().stream()
                     .filter(one -> at(List.of(one)).whySilent().isEmpty())
                     .findFirst()

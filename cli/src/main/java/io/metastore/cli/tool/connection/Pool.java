@@ -44,8 +44,11 @@ public record Pool(PoolFile file, ConnectionOptions credentials) {
                 PoolFile.read(file), ConnectionOptions.of(flags.without(FLAG.name())).inTenant(""));
     }
 
-    static boolean isToBeAsked(Arguments flags) {
-        return !flags.text(FLAG.name()).isEmpty() && !flags.isGiven("endpoints");
+    /** Whether a pool is to tell the cluster of {@code --tenant}. */
+    public static boolean isToBeAsked(Arguments flags) {
+        return !flags.text(FLAG.name()).isEmpty()
+                && !flags.isGiven("endpoints")
+                && !List.of("", TenantNames.DEFAULT).contains(flags.text("tenant"));
     }
 
     /**
@@ -54,10 +57,7 @@ public record Pool(PoolFile file, ConnectionOptions credentials) {
      */
     static @Nullable List<Endpoint> endpointsOfTenant(Arguments flags, ConnectionOptions given) {
         if (!isToBeAsked(flags)) {
-            return null;
-        }
-        if (given.tenant().isEmpty() || given.tenant().equals(TenantNames.DEFAULT)) {
-            if (flags.isGiven(FLAG.name())) {
+            if (flags.isGiven(FLAG.name()) && !flags.isGiven("endpoints")) {
                 throw new ToolUsageException(
                         "--pool needs --tenant; name one cluster with --endpoints");
             }

@@ -31,6 +31,7 @@ import io.metastore.cli.tool.connection.ClusterConnection;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.ConnectionOptions;
 import io.metastore.cli.tool.connection.Pool;
+import io.metastore.cli.tool.connection.PoolFile;
 import io.metastore.cli.tool.connection.TenantCalls;
 import io.metastore.cli.tool.pool.Addresses;
 import io.metastore.pool.Survey;
@@ -183,6 +184,30 @@ public final class TenantCommands {
                         named.isEmpty() ? survey.owner(call.arguments().word(0)).cluster() : named);
     }
 
+    /**
+     * Like {@link #options}. For a tenant that a pool lacks, it is the cluster that would get it.
+     */
+    public static ConnectionOptions optionsOrNew(Invocation call) {
+        return home(call, survey -> clusterOrNew(call, survey)).options();
+    }
+
+    private static String clusterOrNew(Invocation call, Survey survey) {
+        String name = call.arguments().word(0);
+        boolean missing =
+                survey.failures().isEmpty()
+                        && survey.claims(name).stream().noneMatch(Survey.Claim::hasTheData);
+        return missing || call.arguments().isGiven(CLUSTER.name())
+                ? chosen(call, survey)
+                : survey.owner(name).cluster();
+    }
+
+    /** For a new tenant. */
+    private static String chosen(Invocation call, Survey survey) {
+        String named = call.arguments().text(CLUSTER.name());
+        PoolFile file = Objects.requireNonNull(Pool.of(call.arguments())).file();
+        return named.isEmpty() ? survey.emptiest(file::takesTenants) : named;
+    }
+
     /** No cluster can know the names and host names of the others. */
     private static void requireFree(
             Invocation call, Survey survey, String name, TenantSettings settings) {
@@ -218,7 +243,7 @@ public final class TenantCommands {
     }
 
     private static String placeFor(Invocation call, Survey survey, AddTenantRequest request) {
-        if (request.getSettings().getHosts().getValuesCount() == 0) {
+        if (request.getSettings().getHosts().getValuesCount() == 0 && !request.getAwaitsData()) {
             throw new ToolUsageException(
                     "--host: in a pool, a tenant needs a host name, which stays when it moves");
         }
@@ -233,13 +258,7 @@ public final class TenantCommands {
             }
         }
         requireFree(call, survey, request.getName(), request.getSettings());
-        String named = call.arguments().text(CLUSTER.name());
-        String cluster =
-                named.isEmpty()
-                        ? survey.emptiest(
-                                Objects.requireNonNull(Pool.of(call.arguments())).file()
-                                        ::takesTenants)
-                        : named;
+        String cluster = chosen(call, survey);
         Consumer<String> warn =
                 silence ->
                         call.console().error("warning: the name may be taken, because " + silence);
@@ -252,7 +271,7 @@ public final class TenantCommands {
         return send(options(call), request);
     }
 
-    private static <T> T send(ConnectionOptions options, Function<TenantsBlockingStub, T> request) {
+    public static <T> T send(ConnectionOptions options, Function<TenantsBlockingStub, T> request) {
         try (ClusterConnection cluster = ClusterConnection.open(options)) {
             try {
                 return request.apply(
@@ -304,6 +323,17 @@ public final class TenantCommands {
                 .replace("or overcommit", "or give --overcommit");
     }
 
+    /** In a pool, it checks the names, chooses the cluster and sets the address. */
+    public static TenantResponse add(Invocation call, AddTenantRequest request) {
+        return add(home(call, survey -> placeFor(call, survey, request)), request);
+    }
+
+    private static TenantResponse add(Home home, AddTenantRequest request) {
+        TenantResponse added = send(home.options(), tenants -> tenants.addTenant(request));
+        home.rename(request.getName(), List.of(), hosts(added.getTenant()));
+        return added;
+    }
+
     private static int add(Invocation call) {
         Arguments flags = call.arguments();
         var request =
@@ -313,8 +343,7 @@ public final class TenantCommands {
                         .setRootPassword(TenantFlags.password(flags, "root-password-file"))
                         .setOvercommit(flags.isOn("overcommit"));
         Home home = home(call, survey -> placeFor(call, survey, request.build()));
-        TenantResponse added = send(home.options(), tenants -> tenants.addTenant(request.build()));
-        home.rename(request.getName(), List.of(), hosts(added.getTenant()));
+        TenantResponse added = add(home, request.build());
         long quota = added.getTenant().getSettings().getLimits().getQuotaBytes();
         return print(
                 call,

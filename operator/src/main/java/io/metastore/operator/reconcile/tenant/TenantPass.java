@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.api.tenant.TenantLimits;
+import io.metastore.api.tenant.TenantPlace;
 import io.metastore.operator.api.ClusterStatus;
 import io.metastore.operator.api.MetaStoreCluster;
 import io.metastore.operator.api.MetaStoreTenant;
@@ -149,7 +150,7 @@ public final class TenantPass {
             name = tenant.nameInCluster();
             return;
         }
-        if (movingTo == null && !isHere(found)) {
+        if (movingTo == null && !isSettled(found)) {
             join(found.info().orElseThrow());
             return;
         }
@@ -181,7 +182,12 @@ public final class TenantPass {
         progress = new Progress(from, Optional.of(TenantMoves.moving(from, to)), false);
     }
 
+    /** Whether it serves its clients as usual, also while it is being copied. */
     private static boolean isHere(Link found) {
+        return isSettled(found) || found.info().orElseThrow().getPlace() == TenantPlace.HERE;
+    }
+
+    private static boolean isSettled(Link found) {
         return found.cluster().getSpec().pool() == null
                 || found.info().filter(info -> !TenantPhase.of(info).isSettled()).isEmpty();
     }

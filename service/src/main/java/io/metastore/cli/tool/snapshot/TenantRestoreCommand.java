@@ -3,6 +3,7 @@ package io.metastore.cli.tool.snapshot;
 import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.TenantNames;
+import io.metastore.api.TenantPhase;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.VersionRequest;
 import io.metastore.api.etcdserverpb.ResponseHeader;
@@ -117,10 +118,12 @@ public final class TenantRestoreCommand {
 
     private int run() {
         var brief = ListTenantsRequest.newBuilder().setBrief(true).build();
-        var listing = TenantCommands.send(call, tenants -> tenants.listTenants(brief));
+        var listing =
+                TenantCommands.send(
+                        TenantCommands.optionsOrNew(call), tenants -> tenants.listTenants(brief));
         Predicate<TenantInfo> named = tenant -> tenant.getName().equals(name);
         existing = listing.getTenantsList().stream().filter(named).findFirst().orElse(null);
-        if (existing != null && existing.getMode().equals("standby")) {
+        if (existing != null && TenantPhase.of(existing) == TenantPhase.STANDBY) {
             throw new ToolFailure("%s is a standby; promote it first".formatted(name));
         }
         try (WorkDirectory work = WorkOption.open(flags);
@@ -164,7 +167,7 @@ public final class TenantRestoreCommand {
     /** Under another name, it stands beside the original, and must not take its clients. */
     private TenantInfo create() {
         // An older member would ignore the request to wait, and serve an empty tenant.
-        try (Site cluster = Members.site(TenantCommands.options(call))) {
+        try (Site cluster = Members.site(TenantCommands.optionsOrNew(call))) {
             var version =
                     cluster.call(AdminGrpc.getVersionMethod(), VersionRequest.newBuilder().build());
             if (version.getLevel() < Level.LEDGER.number()) {
@@ -180,7 +183,7 @@ public final class TenantRestoreCommand {
         var request =
                 AddTenantRequest.newBuilder().setName(name).setSettings(given.setCopied(true));
         request.setAwaitsData(true).setOvercommit(true);
-        var added = TenantCommands.send(call, tenants -> tenants.addTenant(request.build()));
+        var added = TenantCommands.add(call, request.build());
         if (!settings.hasLimits()) {
             call.console()
                     .error(

@@ -2,6 +2,7 @@ package io.metastore.cli.tool.standby;
 
 import io.metastore.api.TenantFacts;
 import io.metastore.api.TenantNames;
+import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.command.Command;
@@ -17,6 +18,7 @@ import io.metastore.pool.Survey;
 import io.metastore.pool.Survey.Claim;
 import io.metastore.text.ExplainedFailure;
 import java.util.List;
+import java.util.Optional;
 
 /** Moves all tenants off a cluster of a pool, one after the other. */
 public final class DrainCommand {
@@ -60,8 +62,7 @@ public final class DrainCommand {
         for (int i = 0; i < names.size(); i++) {
             call.note("Tenant %d of %d: %s".formatted(i + 1, names.size(), names.get(i)));
             try {
-                String to = target(moves.survey(), pool, names.get(i), cluster);
-                call.console().print(MoveCommand.text(moves.move(names.get(i), to), to));
+                moveOff(moves, pool, names.get(i), cluster).ifPresent(call.console()::print);
             } catch (ExplainedFailure e) {
                 call.console().error(String.valueOf(e.getMessage()));
                 if (e instanceof Blocked) {
@@ -92,10 +93,22 @@ public final class DrainCommand {
         return TenantFacts.residents(listing).stream().map(TenantInfo::getName).toList();
     }
 
-    /** A move that has begun keeps its target. */
-    private static String target(Survey survey, Pool pool, String name, String cluster) {
+    /** A move to another cluster that has begun is finished, and one to this cluster is undone. */
+    private static Optional<String> moveOff(
+            MoveCommand moves, Pool pool, String name, String cluster) {
+        Survey survey = moves.survey();
         Claim owner = survey.owner(name);
-        String begun = owner.cluster().equals(cluster) ? survey.target(owner) : owner.cluster();
-        return begun.isEmpty() ? survey.emptiest(other -> isOpen(pool, other, cluster)) : begun;
+        if (owner.is(TenantPhase.ARRIVED) || survey.left(name) != null) {
+            var unused = moves.move(name, owner.cluster());
+        } else if (!owner.cluster().equals(cluster)) {
+            var unused = moves.undo(name, false);
+        }
+        if (!owner.cluster().equals(cluster)) {
+            return Optional.empty();
+        }
+        String begun = owner.is(TenantPhase.ARRIVED) ? "" : survey.target(owner);
+        String to =
+                begun.isEmpty() ? survey.emptiest(other -> isOpen(pool, other, cluster)) : begun;
+        return Optional.of(MoveCommand.text(moves.move(name, to), to));
     }
 }

@@ -33,6 +33,7 @@ import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The flags and the output of a {@link Move}, and the clusters of a pool's file for it. */
 public final class MoveCommand implements Clusters {
@@ -173,15 +174,19 @@ public final class MoveCommand implements Clusters {
                     "--work-dir has room for %s, but the copy may need %s; free that disk, or name another one"
                             .formatted(ByteSize.text(free), ByteSize.text(needed)));
         }
+        if (!hasLevelOfTokens(to) && hasLevelOfTokens(owner.cluster())) {
+            throw new ToolFailure(
+                    "%s is below level 8, so clients would see a lower term there; run metastore upgrade finish first"
+                            .formatted(to));
+        } else if (owner.tenant().getAuthEnabled() && !hasLevelOfTokens(owner.cluster())) {
+            warn(
+                    "%s is below level 8, so clients with a password may have to sign in again"
+                            .formatted(owner.cluster()));
+        }
         String size = TenantText.size(owner.tenant());
         call.note(
                 "Copying %s from %s to %s: %s."
                         .formatted(owner.tenant().getName(), owner.cluster(), to, size));
-        if (owner.tenant().getAuthEnabled() && !hasLevelOfTokens(to)) {
-            warn(
-                    "%s is below level 8, so clients with a password must sign in again after the move"
-                            .formatted(to));
-        }
     }
 
     private boolean hasLevelOfTokens(String cluster) {
@@ -190,16 +195,17 @@ public final class MoveCommand implements Clusters {
         }
     }
 
+    @Nullable Claim undo(String name, boolean targetGone) {
+        return new Abort(this, name, flags.isOn("await-address"), this::warn).run(targetGone);
+    }
+
     private int abort(String name) {
-        Claim back =
-                new Abort(this, name, flags.isOn("await-address"), this::warn)
-                        .run(flags.isOn("target-gone"));
+        Claim back = undo(name, flags.isOn("target-gone"));
         return back == null
                 ? TenantCommands.print(
                         call,
                         TenantResponse.getDefaultInstance(),
-                        "The tenant %s had been removed, and now so has its copy.\n"
-                                .formatted(name))
+                        "Removed the last copy of %s.\n".formatted(name))
                 : TenantCommands.print(
                         call,
                         TenantResponse.newBuilder().setTenant(back.tenant()).build(),

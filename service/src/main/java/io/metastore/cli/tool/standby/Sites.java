@@ -23,7 +23,7 @@ import java.util.TreeSet;
 record Sites(Site source, Site target, ConnectionOptions from, ConnectionOptions to)
         implements AutoCloseable {
     static Sites of(Arguments flags) {
-        ConnectionOptions given = ConnectionOptions.of(flags);
+        var given = ConnectionOptions.of(flags.isGiven("to") ? flags.without("pool") : flags);
         ConnectionOptions from = SourceOptions.source(flags, given);
         return of(from, SourceOptions.target(flags, given));
     }
