@@ -13,11 +13,14 @@ import io.metastore.api.TenantPhase;
 import io.metastore.api.tenant.ListTenantsResponse;
 import io.metastore.api.tenant.TenantInfo;
 import io.metastore.text.ExplainedFailure;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,16 @@ import org.jspecify.annotations.Nullable;
  * @param failures why each of the others has not
  */
 public record Survey(Map<String, ListTenantsResponse> listings, Map<String, String> failures) {
+    private static final String ORPHAN = "only a copy of %1$s is left, in the cluster %2$s. ";
+    private static final String PROMOTION =
+            "If the source is lost, run metastore standby promote --tenant %1$s there, and then tenant move --to %2$s. ";
+    private static final String DELETION =
+            "To delete it, run metastore tenant move %1$s --abort --target-gone";
+    private static final String REPEAT =
+            ". Unless it still runs, repeat metastore tenant move %1$s --to %2$s";
+    private static final String STRAY =
+            "the cluster %2$s has a copy of %1$s from a move that was undone. Remove it with metastore tenant move %1$s --abort";
+
     /** What one cluster has of a tenant. */
     public record Claim(String cluster, TenantInfo tenant) {
         public TenantPhase phase() {
@@ -47,6 +60,14 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
             return TenantFacts.hasTheData(tenant);
         }
 
+        public String otherCluster() {
+            return tenant.getOtherCluster();
+        }
+
+        public long generation() {
+            return tenant.getGeneration();
+        }
+
         public List<String> hosts() {
             return tenant.getSettings().getHosts().getValuesList();
         }
@@ -61,36 +82,38 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
 
     /** By the name of the tenant, the highest generation first. */
     public Map<String, List<Claim>> claims() {
-        return listings.entrySet().stream()
-                .flatMap(
-                        cluster ->
-                                cluster.getValue().getTenantsList().stream()
-                                        .map(tenant -> new Claim(cluster.getKey(), tenant)))
-                .sorted(Comparator.comparingLong(claim -> -claim.tenant().getGeneration()))
-                .collect(
-                        Collectors.groupingBy(
-                                claim -> claim.tenant().getName(),
-                                TreeMap::new,
-                                Collectors.toList()));
+        Function<Claim, String> byName = claim -> claim.tenant().getName();
+        return all(name -> true).stream()
+                .collect(Collectors.groupingBy(byName, TreeMap::new, Collectors.toList()));
     }
 
     public List<Claim> claims(String name) {
-        return claims().getOrDefault(name, List.of());
+        return all(name::equals);
+    }
+
+    private List<Claim> all(Predicate<String> names) {
+        List<Claim> claims = new ArrayList<>();
+        for (var cluster : listings.entrySet()) {
+            cluster.getValue().getTenantsList().stream()
+                    .filter(tenant -> names.test(tenant.getName()))
+                    .forEach(tenant -> claims.add(new Claim(cluster.getKey(), tenant)));
+        }
+        claims.sort(Comparator.comparingLong(Claim::generation).reversed());
+        return claims;
+    }
+
+    /** Whether the other cluster of its move does not respond. */
+    private boolean isCutOff(Claim claim) {
+        return failures.containsKey(claim.otherCluster());
     }
 
     /** The one that the address belongs to; empty if a cluster that does not respond may be it. */
     public Optional<Claim> addressee(String name) {
         List<Claim> claims = claims(name);
         return claims.stream()
-                .filter(
-                        claim ->
-                                claim.hasTheData()
-                                        || (claim.is(ARRIVING) && !isStray(claim, claims)))
+                .filter(one -> one.hasTheData() || (one.is(ARRIVING) && !isStray(one, claims)))
                 .findFirst()
-                .filter(
-                        claim ->
-                                claim.is(SENDING)
-                                        || !failures.containsKey(claim.tenant().getOtherCluster()));
+                .filter(one -> one.is(SENDING) || !isCutOff(one));
     }
 
     /** Whether it is a copy that no move needs any more. */
@@ -104,12 +127,7 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
     public boolean isOrphaned(String name) {
         List<Claim> claims = claims(name);
         return claims.stream().anyMatch(claim -> claim.is(COPYING, ARRIVING))
-                && claims.stream()
-                        .noneMatch(
-                                claim ->
-                                        claim.hasTheData()
-                                                || failures.containsKey(
-                                                        claim.tenant().getOtherCluster()));
+                && claims.stream().noneMatch(claim -> claim.hasTheData() || isCutOff(claim));
     }
 
     /** The cluster that a tenant is moving to; empty if there is none. */
@@ -123,8 +141,9 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
 
     /** Whether it is being copied to a cluster that is not in the pool. */
     public boolean isForgotten(Claim source) {
-        String to = source.tenant().getOtherCluster();
-        return source.is(SENDING) && !listings.containsKey(to) && !failures.containsKey(to);
+        return source.is(SENDING)
+                && !listings.containsKey(source.otherCluster())
+                && !isCutOff(source);
     }
 
     /** The source of a move whose target has taken over, until that is finished; otherwise null. */
@@ -140,13 +159,11 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
     private static boolean isOutranked(Claim source, List<Claim> claims) {
         return source.is(LEAVING, YIELDED)
                 && claims.stream()
+                        .filter(other -> other.cluster().equals(source.otherCluster()))
                         .anyMatch(
                                 other ->
                                         other.hasTheData()
-                                                && other.cluster()
-                                                        .equals(source.tenant().getOtherCluster())
-                                                && other.tenant().getGeneration()
-                                                        > source.tenant().getGeneration());
+                                                && other.generation() > source.generation());
     }
 
     /** Those that take the tenant for theirs. */
@@ -162,17 +179,14 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
         boolean sound =
                 owners.stream().map(claim -> claim.tenant().getClusterId()).distinct().count() < 2
                         && owners.stream().filter(Claim::isPrimary).count() < 2;
-        return sound
-                ? ""
-                : "the tenant %s is in the clusters %s, each with data of its own. %s one with metastore tenant remove --cluster"
-                        .formatted(
-                                owners.get(0).tenant().getName(),
-                                owners.stream()
-                                        .map(Claim::cluster)
-                                        .collect(Collectors.joining(" and ")),
-                                owners.stream().allMatch(claim -> claim.phase().isRemovable())
-                                        ? "Remove"
-                                        : "End its move with metastore tenant move --abort, and then remove");
+        if (sound) {
+            return "";
+        }
+        String clusters = owners.stream().map(Claim::cluster).collect(Collectors.joining(" and "));
+        boolean settled = owners.stream().allMatch(claim -> claim.phase().isRemovable());
+        String first = settled ? "Remove" : "Run metastore tenant move --abort, and then remove";
+        return "the tenant %s is in the clusters %s, each with data of its own. %s one with metastore tenant remove --cluster"
+                .formatted(owners.get(0).tenant().getName(), clusters, first);
     }
 
     /**
@@ -181,24 +195,17 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
     public String remainder(List<Claim> claims) {
         for (Claim claim : claims) {
             String name = claim.tenant().getName();
-            if (isOrphaned(name) && claim.is(COPYING, ARRIVING)) {
-                String promotion =
-                        claim.is(ARRIVING)
-                                ? "If the source is lost, run metastore standby promote --tenant %s there, and then tenant move --to %s. "
-                                        .formatted(name, claim.cluster())
-                                : "";
-                return "only a copy of %1$s is left, in the cluster %2$s. %3$sTo delete it, run metastore tenant move %1$s --abort --target-gone"
-                        .formatted(name, claim.cluster(), promotion);
+            if (claim.is(COPYING, ARRIVING) && isOrphaned(name)) {
+                String promotion = claim.is(ARRIVING) ? PROMOTION : "";
+                return (ORPHAN + promotion + DELETION).formatted(name, claim.cluster());
             } else if (claim.is(ARRIVING) && !isStray(claim, claims)) {
-                return "the clients of %1$s wait for its move. Unless that still runs, repeat metastore tenant move %1$s --to %2$s"
+                return ("the clients of %1$s wait for its move" + REPEAT)
                         .formatted(name, claim.cluster());
-            } else if (isStray(claim, claims)
-                    && !failures.containsKey(claim.tenant().getOtherCluster())) {
-                return "the cluster %1$s has a copy of %2$s from a move that was undone. Remove it with metastore tenant move %2$s --abort"
-                        .formatted(claim.cluster(), name);
+            } else if (isStray(claim, claims) && !isCutOff(claim)) {
+                return STRAY.formatted(name, claim.cluster());
             } else if (claim.is(LEAVING, YIELDED)) {
-                return "the move of %1$s is not finished. Unless it still runs, repeat metastore tenant move %1$s --to %2$s"
-                        .formatted(name, claim.tenant().getOtherCluster());
+                return ("the move of %1$s is not finished" + REPEAT)
+                        .formatted(name, claim.otherCluster());
             }
         }
         return "";
@@ -241,29 +248,27 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
 
     /** A sentence for each cluster that has not responded. */
     public List<String> silences() {
-        return failures.entrySet().stream()
-                .map(
-                        failure ->
-                                "the cluster %s does not respond: %s"
-                                        .formatted(failure.getKey(), failure.getValue()))
-                .toList();
+        return failures.keySet().stream().map(this::silence).toList();
+    }
+
+    public String silence(String cluster) {
+        return "the cluster %s does not respond: %s".formatted(cluster, failures.get(cluster));
     }
 
     /** Of some clusters, the one with most free quota; of equal ones, the first. */
     public String emptiest(Predicate<String> wanted) {
-        return listings.entrySet().stream()
-                .filter(cluster -> wanted.test(cluster.getKey()))
-                .min(
-                        Comparator.comparingLong(
-                                cluster ->
-                                        TenantFacts.promisedBytes(cluster.getValue())
-                                                - cluster.getValue().getQuotaBytes()))
-                .orElseThrow(
-                        () ->
-                                new ExplainedFailure(
-                                        failures.isEmpty()
-                                                ? "all clusters of the pool have the mark drain"
-                                                : String.join("; ", silences())))
-                .getKey();
+        String none =
+                failures.isEmpty()
+                        ? "all clusters have the mark drain"
+                        : String.join("; ", silences());
+        return listings.keySet().stream()
+                .filter(wanted)
+                .min(Comparator.comparingLong(this::overcommittedBytes))
+                .orElseThrow(() -> new ExplainedFailure(none));
+    }
+
+    private long overcommittedBytes(String cluster) {
+        ListTenantsResponse listing = Objects.requireNonNull(listings.get(cluster));
+        return TenantFacts.promisedBytes(listing) - listing.getQuotaBytes();
     }
 }

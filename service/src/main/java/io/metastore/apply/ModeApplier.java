@@ -154,13 +154,11 @@ final class ModeApplier {
                 next.getTenantsBuilder().addMissing(name);
             }
         }
+        var promotion =
+                Promotion.newBuilder().setRevision(revision).setUnixSeconds(context.unixSeconds());
         return next.setPrimary(state.getPrimary())
                 .setPrimaryClusterId(state.getPrimaryClusterId())
-                .setPromotion(
-                        Promotion.newBuilder()
-                                .setRevision(revision)
-                                .setUnixSeconds(context.unixSeconds())
-                                .setForced(forced));
+                .setPromotion(promotion.setForced(forced));
     }
 
     /** Makes a copy the primary, at a revision above that of the state which it replaces. */

@@ -48,11 +48,8 @@ public final class TenantSweep {
                 task = tasks.key();
                 progress = tasks.value();
             }
-            step(
-                    batch,
-                    task,
-                    Objects.requireNonNull(Keyspace.ofId(progress[0])),
-                    Arrays.copyOfRange(progress, 1, progress.length));
+            Keyspace keyspace = Objects.requireNonNull(Keyspace.ofId(progress[0]));
+            step(batch, task, keyspace, Arrays.copyOfRange(progress, 1, progress.length));
             boolean done = batch.get(Keyspace.TENANT_META, task) == null;
             batch.commit();
             if (done) {

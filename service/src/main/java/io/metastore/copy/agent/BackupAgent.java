@@ -158,12 +158,8 @@ public final class BackupAgent {
             Location location, Retention retention, long firstSegment, long timeMillis) {
         return (snapshot, revision) -> {
             var unused = retention.prune(0);
-            return location.storeBase(
-                    snapshot,
-                    Base.newBuilder()
-                            .setFirstSegment(firstSegment)
-                            .setTimeMillis(timeMillis)
-                            .setRevision(revision));
+            var base = Base.newBuilder().setFirstSegment(firstSegment).setTimeMillis(timeMillis);
+            return location.storeBase(snapshot, base.setRevision(revision));
         };
     }
 

@@ -31,6 +31,9 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
      */
     private static final long AWAIT_BACK_MILLIS = 3000;
 
+    /** In place of a generation. */
+    private static final long ANY = Long.MAX_VALUE;
+
     /**
      * Returns where the tenant stays; null if only copies were left, which are removed.
      *
@@ -38,44 +41,54 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
      */
     public @Nullable Claim run(boolean targetGone) {
         Survey survey = pool.survey();
-        List<Claim> copies = copies(survey, Long.MAX_VALUE);
-        if (survey.isOrphaned(name) && targetGone) {
+        if (!Survey.conflict(survey.claims(name)).isEmpty()) {
+            for (Claim owner : Survey.owners(survey.claims(name))) {
+                settle(owner, copies(survey, ANY), targetGone);
+            }
+            survey = pool.survey();
+        }
+        survey.silences()
+                .forEach(silence -> warnings.accept("a copy may remain, because " + silence));
+        return run(survey, ANY, targetGone);
+    }
+
+    /** Leaves a copy above this generation alone, and an original that has reached it. */
+    private @Nullable Claim run(Survey survey, long generation, boolean targetGone) {
+        List<Claim> copies = copies(survey, generation);
+        if (survey.isOrphaned(name) && (targetGone || generation != ANY)) {
             copies.forEach(this::discard);
             return null;
-        }
-        if (!Survey.conflict(survey.claims(name)).isEmpty()) {
-            Survey.owners(survey.claims(name)).forEach(claim -> settle(claim, copies, targetGone));
-            survey = pool.survey();
         }
         Claim owner = survey.owner(name);
         if (survey.left(name) != null || owner.is(ARRIVED)) {
             throw new ExplainedFailure(takenOver(owner.cluster()));
         }
-        Claim back = giveBack(owner, copies, Long.MAX_VALUE, targetGone);
-        survey.silences()
-                .forEach(silence -> warnings.accept("a copy may remain, because " + silence));
-        return back;
+        try (var source = new TenantAt(pool, owner.cluster(), name)) {
+            TenantInfo taken =
+                    source.persist(() -> takeBack(source, copies, generation, targetGone));
+            var back = new Claim(source.cluster, taken);
+            pointBack(back, copies);
+            source.inside.host().sleep(awaitsAddress ? AWAIT_BACK_MILLIS : 0);
+            copies.forEach(this::discard);
+            return back;
+        } catch (ExplainedFailure e) {
+            throw new Blocked(
+                    "cannot undo the move: %s\nClients may be blocked. Repeat the command."
+                            .formatted(e.getMessage()));
+        }
     }
 
     /**
      * Undoes the failed move whose copy has this generation, and no later one. Says what holds now.
      */
     String undo(long generation) {
-        Survey survey = pool.survey();
-        List<Claim> copies = copies(survey, generation);
         try {
-            if (survey.isOrphaned(name)) {
-                copies.forEach(this::discard);
-                return "The tenant has been removed, and so has its copy.";
-            }
-            Claim owner = survey.owner(name);
-            if (survey.left(name) != null || owner.is(ARRIVED)) {
-                throw new Blocked(takenOver(owner.cluster()));
-            }
-            return "The tenant is in the cluster %s."
-                    .formatted(giveBack(owner, copies, generation, false).cluster());
+            Claim back = run(pool.survey(), generation, false);
+            return back == null
+                    ? "The tenant has been removed, and so has its copy."
+                    : "The tenant is in the cluster %s.".formatted(back.cluster());
         } catch (ExplainedFailure e) {
-            throw e instanceof Blocked ? e : cannot(e);
+            throw new Blocked(String.valueOf(e.getMessage()));
         }
     }
 
@@ -86,49 +99,20 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
                 var unused =
                         claim.is(ARRIVED)
                                 ? owner.settle(0)
-                                : takeBack(owner, copies, Long.MAX_VALUE, targetGone);
+                                : takeBack(owner, copies, ANY, targetGone);
             }
         }
     }
 
     private List<Claim> copies(Survey survey, long generationMax) {
         return survey.claims(name).stream()
-                .filter(
-                        claim ->
-                                claim.is(COPYING, ARRIVING)
-                                        && claim.tenant().getGeneration() <= generationMax)
+                .filter(claim -> claim.is(COPYING, ARRIVING) && claim.generation() <= generationMax)
                 .toList();
     }
 
     private static String takenOver(String cluster) {
         return "%1$s has taken over, so the move cannot be undone. Finish it with --to %1$s"
                 .formatted(cluster);
-    }
-
-    private static Blocked cannot(RuntimeException cause) {
-        return new Blocked(
-                "cannot undo the move: %s\nClients may be blocked. Repeat the command."
-                        .formatted(cause.getMessage()));
-    }
-
-    /**
-     * @param below an original of this generation or a later one stays as it is
-     */
-    private Claim giveBack(Claim owner, List<Claim> copies, long below, boolean targetGone) {
-        try (var source = new TenantAt(pool, owner.cluster(), name)) {
-            var back =
-                    new Claim(
-                            source.cluster,
-                            source.persist(() -> takeBack(source, copies, below, targetGone)));
-            pointBack(back, copies);
-            if (awaitsAddress) {
-                source.inside.host().sleep(AWAIT_BACK_MILLIS);
-            }
-            copies.forEach(this::discard);
-            return back;
-        } catch (ExplainedFailure e) {
-            throw cannot(e);
-        }
     }
 
     /** The epoch of the source is read before the copies are cancelled (ADR 0060). */
@@ -141,7 +125,7 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
             return seen;
         }
         if (seen.getPlace() == TenantPlace.GONE) {
-            throw new TenantAt.Final(takenOver(seen.getOtherCluster()));
+            throw new Switch.GivenUp(takenOver(seen.getOtherCluster()));
         }
         boolean unsure = state.getYielded();
         for (Claim copy : copies) {
@@ -150,14 +134,14 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
         if (unsure && !targetGone) {
             String target =
                     seen.getOtherCluster().isEmpty() ? state.getPrimary() : seen.getOtherCluster();
-            throw new TenantAt.Final(
+            throw new Switch.GivenUp(
                     "%s may have taken over, but does not respond or has no copy. If it never serves the tenant again, use --abort --target-gone"
                             .formatted(target));
         }
         if (state.getYielded()) {
             source.inside.changeMode(Site.change(Action.RESUME, status));
         } else if (state.getMode() != Mode.PRIMARY) {
-            throw new TenantAt.Final(
+            throw new Switch.GivenUp(
                     "it is a standby of %s; see metastore standby promote"
                             .formatted(state.getPrimary()));
         }
@@ -173,7 +157,7 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
             }
             StandbyStatusResponse status = target.inside.status();
             if (status.getState().hasPromotion()) {
-                throw new TenantAt.Final(takenOver(copy.cluster()));
+                throw new Switch.GivenUp(takenOver(copy.cluster()));
             }
             if (status.getState().getMode() != Mode.PRIMARY) {
                 target.inside.changeMode(Site.change(Action.CANCEL, status));
@@ -187,7 +171,7 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
 
     private void discard(Claim copy) {
         try (var target = new TenantAt(pool, copy.cluster(), name)) {
-            target.discardBelow(copy.tenant().getGeneration() + 1);
+            target.discardBelow(copy.generation() + 1);
         }
     }
 

@@ -10,7 +10,17 @@ import java.io.IOException;
 import java.util.List;
 
 /** Makes a MetaStore source the standby of the target. */
-public record ModeFence(Site source, Site target, long targetId) implements Fence {
+public class ModeFence implements Fence {
+    private final Site source;
+    private final Site target;
+    private final long targetId;
+
+    public ModeFence(Site source, Site target, long targetId) {
+        this.source = source;
+        this.target = target;
+        this.targetId = targetId;
+    }
+
     @Override
     public List<String> plan() {
         return List.of(

@@ -103,9 +103,7 @@ public final class Move {
         Survey survey = pool.survey();
         Claim owner = survey.owner(name);
         if (survey.failures().containsKey(cluster)) {
-            String silence =
-                    "the cluster %s does not respond: %s"
-                            .formatted(cluster, survey.failures().get(cluster));
+            String silence = survey.silence(cluster);
             throw owner.is(SENDING, LEAVING, YIELDED)
                     ? new Blocked(
                             silence
@@ -157,7 +155,7 @@ public final class Move {
                     new Switch(source.inside, target.inside, copy.getState(), fence)
                             .run(settings.timeout(), work);
             return fence.pausedMillis();
-        } catch (ExplainedFailure | Switch.GivenUp e) {
+        } catch (ExplainedFailure e) {
             if (generation == 0 || e instanceof Superseded) {
                 throw e;
             }
@@ -174,12 +172,12 @@ public final class Move {
     private TenantInfo begin(TenantAt source, TenantAt target, @Nullable Claim there) {
         TenantInfo tenant = source.persist(source::read);
         if (there != null && there.succeeds(tenant)) {
-            generation = there.tenant().getGeneration();
+            generation = there.generation();
             return tenant;
         }
         requireMovable(tenant);
         if (there != null && !there.is(GONE)) {
-            target.discardBelow(there.tenant().getGeneration() + 1);
+            target.discardBelow(there.generation() + 1);
         }
         // Of two moves to different clusters, only one gets past this.
         TenantInfo sending = source.persist(() -> send(source, target.cluster));
@@ -213,7 +211,7 @@ public final class Move {
             return source.place(seen, TenantPlace.HERE, seen.getGeneration() + 2, to);
         }
         if (TenantPhase.of(seen) != SENDING || !seen.getOtherCluster().equals(to)) {
-            throw new TenantAt.Final(
+            throw new Switch.GivenUp(
                     "another command moves %s to %s".formatted(name, seen.getOtherCluster()));
         }
         return seen;
@@ -275,7 +273,7 @@ public final class Move {
      */
     private TenantInfo finish(@Nullable Claim from, String to) {
         try (var target = new TenantAt(pool, to, name)) {
-            long above = from == null ? 0 : from.tenant().getGeneration() + 1;
+            long above = from == null ? 0 : from.generation() + 1;
             TenantInfo arrived = target.persist(() -> target.settle(above));
             if (from != null) {
                 try (var source = new TenantAt(pool, from.cluster(), name)) {

@@ -18,7 +18,7 @@ import java.util.List;
  * Hands the clients of a tenant over before its writes: the address moves while the target holds
  * requests back, the source sends its clients away, and only then it yields.
  */
-final class MoveFence implements Fence {
+final class MoveFence extends ModeFence {
     /** Requests may have to wait for a rate. */
     private static final long DRAIN_MILLIS_MAX = 4000;
 
@@ -32,7 +32,7 @@ final class MoveFence implements Fence {
     private final long generation;
     private final TenantAt source;
     private final TenantAt target;
-    private final ModeFence modes;
+
     private final Host host;
     private final Duration addressTimeout;
     private long nextWrite;
@@ -50,23 +50,14 @@ final class MoveFence implements Fence {
             long targetId,
             long generation,
             Duration addressTimeout) {
+        super(source.inside, target.inside, targetId);
         this.pool = pool;
         this.source = source;
         this.target = target;
-        this.modes = new ModeFence(source.inside, target.inside, targetId);
+
         this.generation = generation;
         this.addressTimeout = addressTimeout;
         host = source.inside.host();
-    }
-
-    @Override
-    public List<String> plan() {
-        return modes.plan();
-    }
-
-    @Override
-    public boolean isClosed() {
-        return modes.isClosed();
     }
 
     @Override
@@ -112,12 +103,10 @@ final class MoveFence implements Fence {
     }
 
     private void point(TenantInfo tenant) {
+        List<String> hosts = tenant.getSettings().getHosts().getValuesList();
         try {
-            if (!pool.point(
-                    tenant.getName(),
-                    tenant.getSettings().getHosts().getValuesList(),
-                    target.cluster)) {
-                throw new Switch.GivenUp("HAProxy is not running, or has another socket");
+            if (!pool.point(tenant.getName(), hosts, target.cluster)) {
+                throw new ExplainedFailure("HAProxy is not running, or has another socket");
             }
         } catch (ExplainedFailure e) {
             throw new Switch.GivenUp(String.valueOf(e.getMessage()));
@@ -161,7 +150,7 @@ final class MoveFence implements Fence {
             epoch = source.inside.status();
             load = requireOwn(source.read(), copy).getLoad();
         } while (waits(load, host.steadyMillis() - begunMillis));
-        modes.close(epoch);
+        close(epoch);
     }
 
     /** Pauses while the source has calls to finish. */
@@ -179,7 +168,7 @@ final class MoveFence implements Fence {
     public StandbyStatusResponse awaitEnd(LastChanges copy, Runnable check)
             throws FeedBreak, IOException {
         copyRepeatableWrites(copy);
-        return modes.awaitEnd(copy, check);
+        return super.awaitEnd(copy, check);
     }
 
     private void copyRepeatableWrites(LastChanges copy) {
@@ -189,11 +178,5 @@ final class MoveFence implements Fence {
             copy.remember(page);
             nextWrite = page.getNext();
         } while (page.getMore());
-    }
-
-    /** The command goes on with the places and the address. */
-    @Override
-    public void open(Runnable cancel) {
-        modes.open(cancel);
     }
 }

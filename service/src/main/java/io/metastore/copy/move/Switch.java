@@ -25,20 +25,11 @@ import java.util.OptionalLong;
 public final class Switch {
     private static final long RETRY_MILLIS = 100;
 
-    /** The switch is not to be tried again. */
-    public static final class GivenUp extends RuntimeException {
+    /** A failure that repeating would not mend. */
+    public static final class GivenUp extends ExplainedFailure {
         private static final long serialVersionUID = 1L;
 
         public GivenUp(String reason) {
-            super(reason);
-        }
-    }
-
-    /** The switch can be neither finished nor undone without a person. */
-    public static final class Undecided extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        public Undecided(String reason) {
             super(reason);
         }
     }
@@ -75,6 +66,8 @@ public final class Switch {
         while (true) {
             try {
                 return attempt(timeout, work);
+            } catch (GivenUp | Blocked e) {
+                throw e;
             } catch (FeedBreak | Epoch.Rejected e) {
                 throw new GivenUp(String.valueOf(e.getMessage()));
             } catch (ExplainedFailure | ImportSender.Displaced | IOException e) {

@@ -28,15 +28,6 @@ final class TenantAt implements AutoCloseable {
 
     private static final long RETRY_MILLIS = 100;
 
-    /** A failure that repeating would not mend. */
-    static final class Final extends ExplainedFailure {
-        private static final long serialVersionUID = 1L;
-
-        Final(String reason) {
-            super(reason);
-        }
-    }
-
     final String cluster;
     final Site inside;
     private final Clusters pool;
@@ -179,7 +170,7 @@ final class TenantAt implements AutoCloseable {
             try {
                 return steps.get();
             } catch (ExplainedFailure e) {
-                if (e instanceof Final
+                if (e instanceof Switch.GivenUp
                         || Status.fromThrowable(e).getCode() == Status.Code.NOT_FOUND
                         || site.host().steadyMillis() > endMillis) {
                     throw e;

@@ -173,15 +173,11 @@ public final class TenantService {
     public CompletionStage<TenantResponse> finishRestore(
             FinishTenantRestoreRequest request, Caller caller) {
         return caller.changing(
-                request,
-                PermissionCheck::root,
-                () ->
-                        propose(
-                                change(
-                                        Action.FINISH_RESTORE,
-                                        request.getName(),
-                                        seedOf(request.getClusterId())),
-                                caller));
+                request, PermissionCheck::root, () -> propose(finishing(request), caller));
+    }
+
+    private TenantChange.Builder finishing(FinishTenantRestoreRequest request) {
+        return change(Action.FINISH_RESTORE, request.getName(), seedOf(request.getClusterId()));
     }
 
     public CompletionStage<TenantResponse> place(PlaceTenantRequest request, Caller caller) {

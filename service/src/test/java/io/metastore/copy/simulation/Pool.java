@@ -21,7 +21,6 @@ import io.metastore.copy.Site;
 import io.metastore.copy.move.Abort;
 import io.metastore.copy.move.Clusters;
 import io.metastore.copy.move.Move;
-import io.metastore.copy.move.Switch;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.mvcc.row.KeyRange;
 import io.metastore.pool.Survey;
@@ -278,7 +277,7 @@ final class Pool implements AutoCloseable {
                                     var unused = command.apply(this);
                                     note(label + " has succeeded");
                                     return Optional.empty();
-                                } catch (ExplainedFailure | Switch.GivenUp e) {
+                                } catch (ExplainedFailure e) {
                                     note(label + " has failed: " + e.getMessage());
                                     return Optional.of(e);
                                 }

@@ -39,6 +39,15 @@ public record Pool(PoolFile file, ConnectionOptions credentials) {
         return path.isEmpty() ? null : at(Path.of(path), flags);
     }
 
+    /** For a command that needs one. */
+    public static Pool given(Arguments flags) {
+        Pool pool = of(flags);
+        if (pool == null) {
+            throw new ToolUsageException("--pool is missing; see docs/pools.md for the file");
+        }
+        return pool;
+    }
+
     public static Pool at(Path file, Arguments flags) {
         return new Pool(
                 PoolFile.read(file), ConnectionOptions.of(flags.without(FLAG.name())).inTenant(""));

@@ -38,7 +38,6 @@ import io.metastore.pool.Survey;
 import io.metastore.result.TenantJson;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -204,14 +203,14 @@ public final class TenantCommands {
     /** For a new tenant. */
     private static String chosen(Invocation call, Survey survey) {
         String named = call.arguments().text(CLUSTER.name());
-        PoolFile file = Objects.requireNonNull(Pool.of(call.arguments())).file();
+        PoolFile file = Pool.given(call.arguments()).file();
         return named.isEmpty() ? survey.emptiest(file::takesTenants) : named;
     }
 
     /** No cluster can know the names and host names of the others. */
     private static void requireFree(
             Invocation call, Survey survey, String name, TenantSettings settings) {
-        Addresses addresses = Addresses.of(Objects.requireNonNull(Pool.of(call.arguments())), call);
+        Addresses addresses = Addresses.of(Pool.given(call.arguments()), call);
         for (String host : settings.getHosts().getValuesList()) {
             String cluster = addresses.clusterOf(host);
             if (survey.failures().containsKey(cluster)) {

@@ -6,6 +6,7 @@ import io.metastore.operator.api.VerifyStatus;
 import io.metastore.operator.reconcile.Finding;
 import io.metastore.operator.reconcile.backup.BackupVerifier.Verdict;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What the status says about backups.
@@ -19,12 +20,9 @@ public record BackupState(
 
     public Optional<ContinuousStatus> status() {
         VerifyStatus verification = verified.map(Verdict::status).orElse(null);
-        return continuous
-                .map(Continuous::status)
-                .map(
-                        seen ->
-                                new ContinuousStatus(
-                                        seen.location(), seen.restorableUntil(), verification));
+        Function<ContinuousStatus, ContinuousStatus> verified =
+                seen -> new ContinuousStatus(seen.location(), seen.restorableUntil(), verification);
+        return continuous.map(Continuous::status).map(verified);
     }
 
     /**

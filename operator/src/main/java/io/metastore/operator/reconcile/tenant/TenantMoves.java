@@ -163,18 +163,17 @@ public class TenantMoves {
                             .formatted(move.target().name()));
         }
         return troubles.obstacle(job)
-                .map(
-                        cause ->
-                                move.isStuck(
-                                        "MoveWaits",
-                                        "the job %s does not start: %s"
-                                                .formatted(MoveJobs.name(move.tenant()), cause)))
+                .map(cause -> move.isStuck("MoveWaits", doesNotStart(move, cause)))
                 .orElseGet(
                         () ->
                                 move.says(
                                         doing(
                                                 move,
                                                 move.goesForward() ? Action.MOVE : Action.ABORT)));
+    }
+
+    private static String doesNotStart(TenantMoves.Move move, String cause) {
+        return "the job %s does not start: %s".formatted(MoveJobs.name(move.tenant()), cause);
     }
 
     /** The target takes the writes, so there is no way back. */

@@ -51,6 +51,7 @@ import io.metastore.text.Reasons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -279,11 +280,8 @@ public final class TenantRestoreCommand {
         try (var unused = new ExitHook(() -> interrupted(copy))) {
             try (Site target = Members.site(TenantCommands.options(call).inTenant(copy.getName()));
                     Progress shown = call.context().progress("")) {
-                FirstCopy.load(
-                        target,
-                        base,
-                        new Patience(FAILURES_MAX),
-                        bytes -> shown.at("loading:", bytes, base.bytes()));
+                LongConsumer progress = bytes -> shown.at("loading:", bytes, base.bytes());
+                FirstCopy.load(target, base, new Patience(FAILURES_MAX), progress);
             }
             var finish =
                     FinishTenantRestoreRequest.newBuilder()

@@ -20,6 +20,7 @@ import io.metastore.copy.Site;
 import io.metastore.copy.feed.FeedBreak;
 import io.metastore.copy.feed.Users;
 import io.metastore.copy.follower.LastChanges;
+import io.metastore.copy.move.Blocked;
 import io.metastore.copy.move.Fence;
 import io.metastore.copy.move.Switch;
 import io.metastore.feed.AccessVersion;
@@ -140,7 +141,7 @@ final class AlarmFence implements Fence {
     /**
      * Whether etcd has stopped after the standby was sealed, and has kept its alarm until then.
      *
-     * @throws Switch.Undecided if only a person can know that
+     * @throws Blocked if only a person can know that
      */
     @Override
     public boolean hasStoppedSealed(StandbyState target) {
@@ -151,12 +152,12 @@ final class AlarmFence implements Fence {
             return true;
         }
         if (!target.getPrimary().equals(sites.source().toString())) {
-            throw new Switch.Undecided(
+            throw new Blocked(
                     "etcd does not answer at --from, but the switch was begun with --from "
                             + target.getPrimary());
         }
         if (!stop.trusted()) {
-            throw new Switch.Undecided(
+            throw new Blocked(
                     "etcd has ceased to answer while no switch was watching. If all its members have stopped, and nobody has disarmed its alarm, add --source-stopped");
         }
         return true;
@@ -241,7 +242,7 @@ final class AlarmFence implements Fence {
                 // An undo could not disarm the alarm, and would only remove the seal.
                 throw probes.stream().anyMatch(Probe::isRunning)
                         ? new Switch.GivenUp("etcd has not stopped within --stop-timeout")
-                        : new Switch.Undecided(
+                        : new Blocked(
                                 "etcd is silent, but does not refuse connections. If all its members have stopped, and nobody has disarmed its alarm, add --source-stopped");
             }
             if (stopping != null && !stopping.isAlive() && stopping.exitValue() != 0) {
@@ -307,6 +308,8 @@ final class AlarmFence implements Fence {
             }
             requireSameUsers(copy.catchUp(() -> {}));
             return true;
+        } catch (Switch.GivenUp e) {
+            throw e;
         } catch (ExplainedFailure stops) {
             return false;
         }

@@ -9,7 +9,6 @@ import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.tool.ExitCode;
 import io.metastore.cli.tool.ToolFailure;
-import io.metastore.cli.tool.ToolUsageException;
 import io.metastore.cli.tool.connection.ConnectionFlags;
 import io.metastore.cli.tool.connection.Pool;
 import io.metastore.cli.tool.pool.Addresses;
@@ -42,10 +41,7 @@ public final class DrainCommand {
     }
 
     private static int run(Invocation call) {
-        Pool pool = Pool.of(call.arguments());
-        if (pool == null) {
-            throw new ToolUsageException("--pool is missing; see docs/pools.md for the file");
-        }
+        Pool pool = Pool.given(call.arguments());
         String cluster = pool.file().cluster("pool", call.arguments().word(0)).name();
         var moves = new MoveCommand(call, pool);
         List<String> names = residents(moves.survey(), cluster);

@@ -101,10 +101,7 @@ public final class MoveCommand implements Clusters {
 
     private static int run(Invocation call) {
         Arguments flags = call.arguments();
-        Pool pool = Pool.of(flags);
-        if (pool == null) {
-            throw new ToolUsageException("--pool is missing; see docs/pools.md for the file");
-        }
+        Pool pool = Pool.given(flags);
         if (flags.isOn("target-gone") && !flags.isOn("abort")) {
             throw new ToolUsageException("--target-gone needs --abort");
         }
@@ -201,15 +198,13 @@ public final class MoveCommand implements Clusters {
 
     private int abort(String name) {
         Claim back = undo(name, flags.isOn("target-gone"));
-        return back == null
-                ? TenantCommands.print(
-                        call,
-                        TenantResponse.getDefaultInstance(),
-                        "Removed the last copy of %s.\n".formatted(name))
-                : TenantCommands.print(
-                        call,
-                        TenantResponse.newBuilder().setTenant(back.tenant()).build(),
-                        "The tenant %s stays in the cluster %s.\n".formatted(name, back.cluster()));
+        var response = TenantResponse.newBuilder();
+        if (back == null) {
+            return TenantCommands.print(
+                    call, response.build(), "Removed the last copy of %s.\n".formatted(name));
+        }
+        String text = "The tenant %s stays in the cluster %s.\n".formatted(name, back.cluster());
+        return TenantCommands.print(call, response.setTenant(back.tenant()).build(), text);
     }
 
     private void warn(String text) {

@@ -20,6 +20,7 @@ import io.metastore.cli.tool.snapshot.WorkOption;
 import io.metastore.continuous.WorkDirectory;
 import io.metastore.copy.Site;
 import io.metastore.copy.follower.FollowerStatus;
+import io.metastore.copy.move.Blocked;
 import io.metastore.copy.move.Fence;
 import io.metastore.copy.move.ModeFence;
 import io.metastore.copy.move.Switch;
@@ -170,7 +171,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
             StandbyStatusResponse standby = sites.target().status();
             promoted = standby.getState().getMode() == Mode.PRIMARY;
             return promoted ? alreadyPrimary(sites, standby.getState()) : run(sites, standby);
-        } catch (Switch.Undecided e) {
+        } catch (Blocked e) {
             console.error("writes are still blocked: " + e.getMessage());
             return BLOCKED;
         } catch (ExplainedFailure e) {
@@ -281,7 +282,7 @@ Exits with 1 if the source still takes writes, and with 3 if they may be blocked
     private int undo(Switch change, Sites sites, int undone) {
         try {
             change.undo();
-        } catch (ExplainedFailure | Switch.GivenUp e) {
+        } catch (ExplainedFailure e) {
             console.error(
                     "cannot undo the switch: %s\nWrites may be blocked. Repeat the command to finish it, or add --abort to undo it."
                             .formatted(e.getMessage()));

@@ -187,15 +187,12 @@ final class SnapshotDownload extends SnapshotCopier {
     }
 
     private CompletableFuture<GetFileResponse> ask(String name, long offset, int bytes) {
-        return sender.ask(
-                senderId,
+        var request =
                 GetFileRequest.newBuilder()
                         .setReaderId(offerId)
                         .setFilename(name)
-                        .setOffset(offset)
-                        .setCount(bytes)
-                        .setReadPartly(true)
-                        .build());
+                        .setOffset(offset);
+        return sender.ask(senderId, request.setCount(bytes).setReadPartly(true).build());
     }
 
     private GetFileResponse await(CompletableFuture<GetFileResponse> response)
