@@ -149,10 +149,8 @@ public record Survey(Map<String, ListTenantsResponse> listings, Map<String, Stri
     /** The source of a move whose target has taken over, until that is finished; otherwise null. */
     public @Nullable Claim left(String name) {
         Claim owner = owner(name);
-        return claims(name).stream()
-                .filter(claim -> claim.hasTheData() && !claim.equals(owner))
-                .findFirst()
-                .orElse(null);
+        Predicate<Claim> isLeft = claim -> claim.hasTheData() && !claim.equals(owner);
+        return claims(name).stream().filter(isLeft).findFirst().orElse(null);
     }
 
     /** A source that a snapshot has brought back is a primary, but serves nobody. */

@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.TimeZone;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -39,16 +40,12 @@ final class TimeSpelling {
                         .replaceFirst("^YESTERDAY(?= )", today.minusDays(1).toString())
                         .replaceFirst("^TODAY(?= )", today.toString())
                         .replace(" AT ", " ");
-        text =
-                DAY_FIRST
-                        .matcher(text)
-                        .replaceFirst(
-                                date -> date(date.group(3), date.group(2), date.group(1)) + "$4");
-        text =
-                MONTH_FIRST
-                        .matcher(text)
-                        .replaceFirst(
-                                date -> date(date.group(4), date.group(1), date.group(2)) + "$3$5");
+        Function<MatchResult, String> dayFirst =
+                date -> date(date.group(3), date.group(2), date.group(1)) + "$4";
+        text = DAY_FIRST.matcher(text).replaceFirst(dayFirst);
+        Function<MatchResult, String> monthFirst =
+                date -> date(date.group(4), date.group(1), date.group(2)) + "$3$5";
+        text = MONTH_FIRST.matcher(text).replaceFirst(monthFirst);
         text = HALF_DAY.matcher(text).replaceFirst(TimeSpelling::fullDay);
         return withOffset(
                 text.replaceFirst("^(\\d{4}-\\d\\d-\\d\\d)$", "$1 00:00"), clock.getZone());

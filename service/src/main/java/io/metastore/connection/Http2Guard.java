@@ -64,10 +64,8 @@ final class Http2Guard extends ChannelDuplexHandler {
 
     /** Adds to the budget, from which all received bytes are taken. */
     void allow(double bytes) {
-        budget =
-                Math.min(
-                        budget + bytes,
-                        (double) Math.max(SAVED_BYTES_MAX, SECONDS_AT_ONCE * bytesPerSecond));
+        double saved = (double) Math.max(SAVED_BYTES_MAX, SECONDS_AT_ONCE * bytesPerSecond);
+        budget = Math.min(budget + bytes, saved);
     }
 
     @Override

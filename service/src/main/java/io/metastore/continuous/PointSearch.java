@@ -55,10 +55,8 @@ public final class PointSearch {
         long bestMillis = 0;
         for (int i = 0; i < search.chapters.size(); i++) {
             SegmentHeader chapter = search.chapters.get(i);
-            long reached =
-                    millis == Long.MAX_VALUE
-                            ? i
-                            : Math.min(millis, chapter.getLastMark().getTimeMillis());
+            boolean isNewest = millis == Long.MAX_VALUE;
+            long reached = isNewest ? i : Math.min(millis, chapter.getLastMark().getTimeMillis());
             if ((clusterId == 0 || chapter.getPosition().getClusterId() == clusterId)
                     && chapter.getFirstMark().getTimeMillis() <= millis
                     && reached >= bestMillis) {

@@ -89,11 +89,9 @@ public final class Rolls {
         for (long number = chapter.getBase().getFirstSegment();
                 more && number <= chapter.getNumber();
                 number++) {
+            boolean isOpenEnded = time == null || number < chapter.getChapter();
             // The clock may have been set back since an earlier chapter.
-            long endMillis =
-                    time == null || number < chapter.getChapter()
-                            ? Long.MAX_VALUE
-                            : point.timeMillis();
+            long endMillis = isOpenEnded ? Long.MAX_VALUE : point.timeMillis();
             for (Changes step : catalog.location().segment(number).changes()) {
                 more &= step.getRevision() <= point.revision();
                 if (more && step.hasRoll()) {

@@ -320,18 +320,16 @@ public final class EachTenant implements Health, AutoCloseable {
     /** The tenants that are not ready, each with the reason. */
     public synchronized SortedMap<String, String> behind() {
         SortedMap<String, String> behind = new TreeMap<>();
-        slots.forEach(
-                (name, slot) -> {
-                    if (visiting
-                            && (slot.failures >= FAILURES_MAX || !slot.job.status().isReady())) {
-                        behind.put(
-                                name,
-                                slot.failure.isEmpty()
-                                        ? slot.job.status().readiness().strip()
-                                        : slot.failure);
-                    }
-                });
+        slots.forEach((name, slot) -> noteIfBehind(slot, behind, name));
         return behind;
+    }
+
+    private void noteIfBehind(EachTenant.Slot slot, SortedMap<String, String> behind, String name) {
+        if (visiting && (slot.failures >= FAILURES_MAX || !slot.job.status().isReady())) {
+            behind.put(
+                    name,
+                    slot.failure.isEmpty() ? slot.job.status().readiness().strip() : slot.failure);
+        }
     }
 
     /** The jobs by their tenants, unless another process does the work. */

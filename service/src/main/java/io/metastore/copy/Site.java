@@ -315,18 +315,16 @@ public final class Site implements AutoCloseable {
 
     /** Throws unless the cluster is a primary now. A status alone may be old without a leader. */
     public void requirePrimary() {
-        StandbyState state =
-                repeat(
-                        () -> {
-                            var unused = ask(KVGrpc.getRangeMethod(), CURRENT);
-                            return askStatus()
-                                    .orElse(StandbyStatusResponse.getDefaultInstance())
-                                    .getState();
-                        });
+        StandbyState state = repeat(() -> stateNow());
         if (state.getMode() != StandbyState.Mode.PRIMARY) {
             throw new ExplainedFailure(
                     "%s is a standby; the primary is %s".formatted(this, state.getPrimary()));
         }
+    }
+
+    private StandbyState stateNow() {
+        var unused = ask(KVGrpc.getRangeMethod(), CURRENT);
+        return askStatus().orElse(StandbyStatusResponse.getDefaultInstance()).getState();
     }
 
     /** The status that etcd has, too. */

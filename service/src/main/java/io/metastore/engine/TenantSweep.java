@@ -73,10 +73,8 @@ public final class TenantSweep {
         if (keys.size() == STEP_ROWS_MAX) {
             batch.put(Keyspace.TENANT_META, task, progress(keyspace, keys.get(keys.size() - 1)));
         } else if (next != null && next.isTwin()) {
-            batch.put(
-                    Keyspace.TENANT_META,
-                    task,
-                    progress(next, TenantView.prefixed(number, new byte[0])));
+            byte[] position = progress(next, TenantView.prefixed(number, new byte[0]));
+            batch.put(Keyspace.TENANT_META, task, position);
         } else {
             batch.delete(Keyspace.TENANT_META, task);
         }

@@ -112,10 +112,8 @@ public record TenantUsage(long bytes, long keys, long storedBytes, long count) {
             if (twin.isTwin()) {
                 try (Cursor rows = tenant.scan(twin.role(), new byte[0], null, Direction.FORWARD)) {
                     while (rows.next()) {
-                        sum +=
-                                twin == Keyspace.TENANT_META && isRow(rows.key())
-                                        ? 0
-                                        : rowBytes(twin.role(), rows.key(), rows.valueBytes());
+                        boolean isLedger = twin == Keyspace.TENANT_META && isRow(rows.key());
+                        sum += isLedger ? 0 : rowBytes(twin.role(), rows.key(), rows.valueBytes());
                     }
                 }
             }

@@ -409,9 +409,10 @@ public final class Tenant {
 
     /** Its load at this member. Not for "default". */
     public TenantLoad load() {
+        boolean backedUp = member.backupReports().isReady();
         return counts().load()
                 .setWatchers(watches.stats().watchers())
-                .setBackedUp(member.backupReports().isReady())
+                .setBackedUp(backedUp)
                 .build();
     }
 

@@ -82,10 +82,8 @@ public final class TenantRules {
                     "the cluster has %d tenants, which is its max-tenants"
                             .formatted(register.all().size()));
         }
-        TenantRecord tenant =
-                change.getValues().toBuilder()
-                        .setNumber(register.history().getLastNumber() + 1)
-                        .build();
+        int number = register.history().getLastNumber() + 1;
+        TenantRecord tenant = change.getValues().toBuilder().setNumber(number).build();
         // A copy gets its users later.
         check(
                 register,
@@ -209,26 +207,22 @@ public final class TenantRules {
     private static void checkQuota(Register register, TenantRecord tenant, long bytesMax) {
         long others = promisedBytes(register, tenant);
         if (bytesMax > 0 && others + quota(tenant) > bytesMax) {
+            String wanted = ByteSize.text(quota(tenant));
             throw new Rejected(
                     Rejection.CONFLICT,
                     ("quota: the quotas of the other tenants add up to %s, and this one would have %s, but the cluster has only %s for tenants. Choose less,"
                                     + " raise quota-backend-bytes, or overcommit; a full cluster stops the writes of all tenants")
-                            .formatted(
-                                    ByteSize.text(others),
-                                    ByteSize.text(quota(tenant)),
-                                    ByteSize.text(bytesMax)));
+                            .formatted(ByteSize.text(others), wanted, ByteSize.text(bytesMax)));
         }
     }
 
     private static long promisedBytes(Register register, TenantRecord besides) {
-        return register.all().stream()
-                .filter(
-                        other ->
-                                other.getNumber() != besides.getNumber()
-                                        && !isCopy(other)
-                                        && other.getPlace() != TenantPlace.GONE)
-                .mapToLong(TenantRules::quota)
-                .sum();
+        Predicate<TenantRecord> holdsQuota =
+                other ->
+                        other.getNumber() != besides.getNumber()
+                                && !isCopy(other)
+                                && other.getPlace() != TenantPlace.GONE;
+        return register.all().stream().filter(holdsQuota).mapToLong(TenantRules::quota).sum();
     }
 
     /**

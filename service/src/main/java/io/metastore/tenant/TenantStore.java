@@ -120,10 +120,8 @@ public final class TenantStore {
 
     public void moveClock(WriteBatch batch, long stampMillis) {
         if (register.isUsed() && stampMillis > clockMillis) {
-            batch.put(
-                    Keyspace.META,
-                    CLOCK,
-                    ByteBuffer.allocate(Long.BYTES).putLong(stampMillis).array());
+            byte[] clock = ByteBuffer.allocate(Long.BYTES).putLong(stampMillis).array();
+            batch.put(Keyspace.META, CLOCK, clock);
             clockMillis = stampMillis;
         }
     }

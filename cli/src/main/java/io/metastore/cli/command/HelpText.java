@@ -3,6 +3,7 @@ package io.metastore.cli.command;
 import io.metastore.cli.flags.Flag;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -101,10 +102,8 @@ public final class HelpText {
     }
 
     private static String facts(Flag flag) {
-        List<String> variables =
-                flag.variables().stream()
-                        .filter(name -> !name.equals(Flag.variableOfEtcdctl(flag.name())))
-                        .toList();
+        Predicate<String> isOwn = name -> !name.equals(Flag.variableOfEtcdctl(flag.name()));
+        List<String> variables = flag.variables().stream().filter(isOwn).toList();
         boolean isObvious = List.of("", "0", "false").contains(flag.defaultValue());
         return (flag.required() ? " Required." : "")
                 + (isObvious ? "" : " Default: " + flag.defaultValue() + ".")

@@ -3,6 +3,7 @@ package io.metastore.cli.tool;
 import io.metastore.api.etcdserverpb.Member;
 import io.metastore.text.ControlCharacters;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A member that a command cannot contact, because the member list has no client URL for it.
@@ -16,10 +17,8 @@ public record MemberWithoutUrl(String label) {
 
     /** Those of the members that have no client URL. */
     public static List<MemberWithoutUrl> among(List<Member> members) {
-        return members.stream()
-                .filter(member -> member.getClientURLsCount() == 0)
-                .map(MemberWithoutUrl::of)
-                .toList();
+        Predicate<Member> lacksUrl = member -> member.getClientURLsCount() == 0;
+        return members.stream().filter(lacksUrl).map(MemberWithoutUrl::of).toList();
     }
 
     private static MemberWithoutUrl of(Member member) {

@@ -13,6 +13,7 @@ import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -65,11 +66,9 @@ final class UnusualNameTrust extends X509ExtendedTrustManager {
             throws CertificateException {
         // gRPC leaves the port on such a name.
         String peer = engine.getPeerHost();
-        Optional<String> host =
-                unusual.stream()
-                        .filter(each -> each.authority().equals(peer) || each.host().equals(peer))
-                        .map(Endpoint::host)
-                        .findFirst();
+        Predicate<Endpoint> isPeer =
+                each -> each.authority().equals(peer) || each.host().equals(peer);
+        Optional<String> host = unusual.stream().filter(isPeer).map(Endpoint::host).findFirst();
         if (host.isEmpty()) {
             java.checkServerTrusted(chain, type, engine);
             return;

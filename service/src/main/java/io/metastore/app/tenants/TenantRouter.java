@@ -300,10 +300,8 @@ public final class TenantRouter implements Handler<RoutingContext>, Tenants.List
             return;
         }
         Tenants.Present present = node.tenants().present();
-        Tenant tenant =
-                Objects.requireNonNull(
-                        present.numbered(
-                                TenantRules.existing(present.register(), name).getNumber()));
+        int number = TenantRules.existing(present.register(), name).getNumber();
+        Tenant tenant = Objects.requireNonNull(present.numbered(number));
         routing.put(EDGE, entered.computeIfAbsent(tenant, first -> enteredEdge(tenant)));
         routing.put(HealthRoutes.TENANT, name);
         requireUnchanged(tenant, present);

@@ -59,12 +59,10 @@ public final class AgentStatus implements Health {
         }
         Base base = header.getBase();
         if (!base.equals(newest.getBase())) {
+            String size = ByteSize.text(base.getBytes());
             log.log(
                     "can restore timeline %d from the base at revision %d (%s)"
-                            .formatted(
-                                    header.getTimeline(),
-                                    base.getRevision(),
-                                    ByteSize.text(base.getBytes())));
+                            .formatted(header.getTimeline(), base.getRevision(), size));
         }
         newest = header;
         if (!isDamaged(base)) {

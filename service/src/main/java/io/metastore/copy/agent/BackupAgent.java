@@ -137,10 +137,8 @@ public final class BackupAgent {
     /** Opens a feed where the segments end. */
     static void open(Feed feed, SegmentHeaderOrBuilder state) throws FeedBreak {
         long usersMillis = state.getUsersUntilMillis();
-        feed.open(
-                state.getPosition(),
-                state.hasAccess() ? state.getAccess() : null,
-                usersMillis == 0 ? state.getLastMark().getTimeMillis() : usersMillis);
+        long usersSince = usersMillis == 0 ? state.getLastMark().getTimeMillis() : usersMillis;
+        feed.open(state.getPosition(), state.hasAccess() ? state.getAccess() : null, usersSince);
     }
 
     static void breakOff(Feed feed, SegmentWriter writer, FeedBreak cause, AgentStatus status)
@@ -148,10 +146,8 @@ public final class BackupAgent {
         feed.cancelSnapshot();
         writer.breakOff(cause.otherHistory);
         (cause.otherHistory ? status.timelines : status.gaps).incrementAndGet();
-        status.log.log(
-                "%s: %s; taking a new base"
-                        .formatted(
-                                cause.otherHistory ? "new timeline" : "gap", cause.getMessage()));
+        String kind = cause.otherHistory ? "new timeline" : "gap";
+        status.log.log("%s: %s; taking a new base".formatted(kind, cause.getMessage()));
     }
 
     static Feed.Keeper keeper(

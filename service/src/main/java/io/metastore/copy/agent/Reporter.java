@@ -137,10 +137,8 @@ public final class Reporter implements AutoCloseable {
         if (!newest.hasBase() || status.isDamaged(newest.getBase())) {
             return report;
         }
-        long last =
-                RestorePoint.secondBefore(
-                                Math.max(status.idleMillis, newest.getLastMark().getTimeMillis()))
-                        .getEpochSecond();
+        long newestMillis = Math.max(status.idleMillis, newest.getLastMark().getTimeMillis());
+        long last = RestorePoint.secondBefore(newestMillis).getEpochSecond();
         report.setNewestUnixSeconds(last);
         if (!chapters.isEmpty()) {
             long first = chapters.get(0).getFirstMark().getTimeMillis();

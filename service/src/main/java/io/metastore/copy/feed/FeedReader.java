@@ -11,6 +11,7 @@ import io.metastore.api.etcdserverpb.AuthGrpc;
 import io.metastore.api.etcdserverpb.AuthStatusRequest;
 import io.metastore.api.etcdserverpb.AuthStatusResponse;
 import io.metastore.api.etcdserverpb.KVGrpc;
+import io.metastore.api.etcdserverpb.RangeRequest;
 import io.metastore.api.etcdserverpb.ResponseHeader;
 import io.metastore.api.etcdserverpb.WatchResponse;
 import io.metastore.api.mvccpb.Event;
@@ -367,10 +368,8 @@ final class FeedReader implements AutoCloseable {
         while (true) {
             long oldest = Math.max(1, compactRevision);
             try {
-                return site.ask(
-                                KVGrpc.getRangeMethod(),
-                                Site.CURRENT.toBuilder().setRevision(oldest).build())
-                        .getHeader();
+                RangeRequest request = Site.CURRENT.toBuilder().setRevision(oldest).build();
+                return site.ask(KVGrpc.getRangeMethod(), request).getHeader();
             } catch (StatusRuntimeException e) {
                 if (!EtcdError.COMPACTED.message().equals(e.getStatus().getDescription())) {
                     throw e;

@@ -13,6 +13,7 @@ import io.metastore.feed.Position;
 import io.metastore.feed.SegmentHeader;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Takes revisions that the source has compacted from its continuous backup. */
 final class BackupGap {
@@ -67,10 +68,8 @@ final class BackupGap {
     /** Whether a segment has the last revision of the standby, as the standby has it. */
     private static boolean continues(Segment segment, Position standby)
             throws FeedBreak, IOException {
-        List<Changes> steps =
-                segment.changes().stream()
-                        .filter(step -> step.getRevision() == standby.getRevision())
-                        .toList();
+        Predicate<Changes> isAtStandby = step -> step.getRevision() == standby.getRevision();
+        List<Changes> steps = segment.changes().stream().filter(isAtStandby).toList();
         var digest = new EventDigest();
         steps.forEach(step -> step.getEventsList().forEach(digest::add));
         // A run begins behind the events of its first revision.

@@ -99,11 +99,9 @@ public final class Epoch implements AutoCloseable {
         try (target) {
             for (int failures = 0; ; ) {
                 long before = status().getState().getSequence();
+                long patienceMillis = target.timeoutMillis() * Math.min(failures + 1, PATIENCE_MAX);
                 // A slow link or a large revision may need longer each time.
-                RuntimeException failure =
-                        awaitFailure(
-                                target.timeoutMillis() * Math.min(failures + 1, PATIENCE_MAX),
-                                observer);
+                RuntimeException failure = awaitFailure(patienceMillis, observer);
                 failures = status().getState().getSequence() > before ? 1 : failures + 1;
                 if (!(failure instanceof StatusRuntimeException call)) {
                     throw failure;
@@ -185,10 +183,8 @@ public final class Epoch implements AutoCloseable {
         if (step.getChanges().hasIndexes() && !status().getTakesIndexes()) {
             // An index of the source must not end the copy.
             lacksIndexes = true;
-            sender.add(
-                    step.toBuilder()
-                            .setChanges(step.getChanges().toBuilder().clearIndexes())
-                            .build());
+            Changes.Builder withoutIndexes = step.getChanges().toBuilder().clearIndexes();
+            sender.add(step.toBuilder().setChanges(withoutIndexes).build());
         } else {
             sender.add(step);
         }

@@ -83,10 +83,8 @@ public final class FollowerStatus implements Health, Epoch.Observer {
 
     void seen(StandbyStatusResponse status) {
         StandbyState state = status.getState();
-        long now =
-                state.getMode() == Mode.LOADING
-                        ? state.getLoadedBytes()
-                        : Long.MAX_VALUE / 2 + status.getRevision();
+        boolean loading = state.getMode() == Mode.LOADING;
+        long now = loading ? state.getLoadedBytes() : Long.MAX_VALUE / 2 + status.getRevision();
         if (state.getMode() != Mode.PRIMARY && now > reached.get()) {
             reached.accumulate(now);
             log.progressed();

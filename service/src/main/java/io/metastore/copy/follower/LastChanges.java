@@ -1,5 +1,6 @@
 package io.metastore.copy.follower;
 
+import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.StandbyStatusResponse;
 import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.tenant.ListRepeatableWritesResponse;
@@ -32,11 +33,9 @@ public final class LastChanges implements AutoCloseable {
         var unused = source.call(KVGrpc.getRangeMethod(), Site.CURRENT);
         this.source = source.acceptingStandby();
         this.target = target;
-        this.epoch =
-                new Epoch(
-                        target,
-                        Epoch.claim(source, seen.getState().getPrimaryClusterId(), seen),
-                        Epoch.Observer.IMPATIENT);
+        ChangeModeRequest.Builder claim =
+                Epoch.claim(source, seen.getState().getPrimaryClusterId(), seen);
+        this.epoch = new Epoch(target, claim, Epoch.Observer.IMPATIENT);
         this.feed = new Feed(this.source, Epoch.PERIOD_MILLIS, work, new Steps());
     }
 

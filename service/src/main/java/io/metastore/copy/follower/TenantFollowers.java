@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,11 +118,9 @@ public final class TenantFollowers implements EachTenant.Work, AutoCloseable {
 
     private boolean hasStandby() {
         try {
-            return target.another().tenants().stream()
-                    .anyMatch(
-                            copy ->
-                                    wanted.contains(copy.getName())
-                                            && !TenantFacts.isPrimary(copy));
+            Predicate<TenantInfo> isStandby =
+                    copy -> wanted.contains(copy.getName()) && !TenantFacts.isPrimary(copy);
+            return target.another().tenants().stream().anyMatch(isStandby);
         } catch (ExplainedFailure away) {
             return true;
         }

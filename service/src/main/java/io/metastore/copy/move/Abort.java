@@ -16,6 +16,7 @@ import io.metastore.pool.Survey.Claim;
 import io.metastore.text.ExplainedFailure;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -182,10 +183,8 @@ public record Abort(Clusters pool, String name, boolean awaitsAddress, Consumer<
                     "HAProxy is not running; it reads the address of %s when it starts"
                             .formatted(name));
         }
-        pool.survey()
-                .addressee(name)
-                .filter(due -> !due.cluster().equals(to.cluster()))
-                .ifPresent(this::point);
+        Predicate<Survey.Claim> isElsewhere = due -> !due.cluster().equals(to.cluster());
+        pool.survey().addressee(name).filter(isElsewhere).ifPresent(this::point);
     }
 
     /** An address that has never moved needs no command that works. */

@@ -17,6 +17,7 @@ import io.metastore.query.IndexedField;
 import io.metastore.query.QueryException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -94,11 +95,9 @@ public final class IndexService {
     }
 
     public CompletionStage<ListIndexesResponse> list(ListIndexesRequest request, Caller caller) {
-        return caller.observing(
-                request,
-                () ->
-                        reads.linearizable(caller.executor(), caller.trace())
-                                .thenApply(at -> list()));
+        Supplier<CompletionStage<ListIndexesResponse>> listing =
+                () -> reads.linearizable(caller.executor(), caller.trace()).thenApply(at -> list());
+        return caller.observing(request, listing);
     }
 
     private ListIndexesResponse list() {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 
 /**
  * Keeps a member that has a trouble out of the lead, as long as a healthy majority is there without
@@ -136,10 +137,8 @@ public final class StepAside {
     /** The best voter that is connected with a healthy majority of which this member is no part. */
     private Optional<Member> successor() {
         List<Long> fit = peers.successors().stream().filter(peers::isFit).toList();
-        return fit.stream()
-                .filter(id -> reachesMajority(fit, id))
-                .findFirst()
-                .flatMap(cluster::member);
+        Predicate<Long> canLead = id -> reachesMajority(fit, id);
+        return fit.stream().filter(canLead).findFirst().flatMap(cluster::member);
     }
 
     private boolean reachesMajority(List<Long> fit, Long id) {

@@ -59,11 +59,9 @@ public final class TenantInfos {
             for (TenantAuthority authority : record.getAuthoritiesList()) {
                 X509Certificate certificate = TenantAuthorities.certificate(authority);
                 settings.getAuthoritiesBuilder().addValues(PemFile.text(certificate));
+                String subject = certificate.getSubjectX500Principal().getName();
                 info.addAuthorityNames(
-                        "%s, until %s"
-                                .formatted(
-                                        certificate.getSubjectX500Principal().getName(),
-                                        certificate.getNotAfter().toInstant()));
+                        "%s, until %s".formatted(subject, certificate.getNotAfter().toInstant()));
             }
         }
         return info;

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Checks the settings that a request gives a tenant. Each rejection names the field. */
 final class TenantInput {
@@ -105,10 +106,8 @@ final class TenantInput {
 
     /** Adds the copy of a tenant that moves here. */
     TenantChange.Builder copy(PlaceTenantRequest request) {
-        TenantChange.Builder change =
-                change(
-                        newName(request.getName()),
-                        request.getSettings().toBuilder().setCopied(true).build());
+        TenantSettings copied = request.getSettings().toBuilder().setCopied(true).build();
+        TenantChange.Builder change = change(newName(request.getName()), copied);
         for (TenantAuthority authority : change.getValues().getAuthoritiesList()) {
             requireApart(List.of(TenantAuthorities.certificate(authority)), request.getName());
         }
@@ -171,12 +170,10 @@ final class TenantInput {
                 TenantAuthority authority = TenantAuthorities.of(certificate);
                 if (!copied
                         && (present == null || !present.getAuthoritiesList().contains(authority))) {
-                    requireNew(
-                            chainOf(certificate, certificates),
-                            name,
+                    boolean renews =
                             present != null
-                                    && TenantRules.keys(present)
-                                            .contains(authority.getKeyDigest()));
+                                    && TenantRules.keys(present).contains(authority.getKeyDigest());
+                    requireNew(chainOf(certificate, certificates), name, renews);
                 }
                 authorities.add(authority);
             }
@@ -223,10 +220,8 @@ final class TenantInput {
         var index = new AuthorityIndex(file);
         List<X509Certificate> chain = new ArrayList<>(List.of(lowest));
         for (int link = 0; link < chain.size(); link++) {
-            chain.addAll(
-                    index.above(chain.get(link)).stream()
-                            .filter(upper -> !chain.contains(upper))
-                            .toList());
+            Predicate<X509Certificate> isNew = upper -> !chain.contains(upper);
+            chain.addAll(index.above(chain.get(link)).stream().filter(isNew).toList());
         }
         return chain;
     }

@@ -257,11 +257,9 @@ public final class TenantService {
 
     private CompletionStage<TenantResponse> propose(TenantChange.Builder change, Caller caller) {
         List<TenantRecord> gone = TenantRules.gone(node.tenants().present().register());
+        Command command = caller.authored(Command.newBuilder().setTenantChange(change));
         return node.proposals()
-                .submit(
-                        caller.authored(Command.newBuilder().setTenantChange(change)),
-                        caller.executor(),
-                        caller.trace())
+                .submit(command, caller.executor(), caller.trace())
                 .thenApply(outcome -> response(change, (TenantOutcome) outcome, gone))
                 .thenCompose(result -> confirmed(result, caller));
     }

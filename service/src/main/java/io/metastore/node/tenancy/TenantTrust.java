@@ -146,13 +146,11 @@ public final class TenantTrust {
         return name.equals("localhost")
                 || node.cluster().members().stream()
                         .flatMap(member -> member.getClientURLsList().stream())
-                        .anyMatch(
-                                url ->
-                                        url.toLowerCase(Locale.ROOT)
-                                                .matches(
-                                                        "[a-z]+://"
-                                                                + Pattern.quote(name)
-                                                                + "(:.*)?"));
+                        .anyMatch(url -> hasHost(url, name));
+    }
+
+    private static boolean hasHost(String url, String name) {
+        return url.toLowerCase(Locale.ROOT).matches("[a-z]+://" + Pattern.quote(name) + "(:.*)?");
     }
 
     /** Whether a client that verifies this member would reject it under this name. */

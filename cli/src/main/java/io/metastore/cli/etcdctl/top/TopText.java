@@ -7,6 +7,8 @@ import io.metastore.cli.tool.TextTable;
 import io.metastore.text.ByteSize;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -60,10 +62,9 @@ record TopText(TopResponse top, List<String> ofTenants) {
     }
 
     private static List<String> wrapped(String note) {
-        return LINE.matcher(note)
-                .results()
-                .map(line -> (line.start() > 0 ? "  " : "") + line.group())
-                .toList();
+        Function<MatchResult, String> indented =
+                line -> (line.start() > 0 ? "  " : "") + line.group();
+        return LINE.matcher(note).results().map(indented).toList();
     }
 
     private List<List<List<String>>> lists(int rowsMax) {

@@ -123,14 +123,7 @@ public final class PoolCommands {
                 // HAProxy does not start with a name after "addr" that cannot be looked up.
                 String checked =
                         health.host().equals(member.host()) ? "" : " addr " + health.host();
-                text.append(
-                        "    server m%d %s:%d%s port %d\n"
-                                .formatted(
-                                        i + 1,
-                                        member.host(),
-                                        member.port(),
-                                        checked,
-                                        health.port()));
+                text.append(serverLine(i, member, checked, health));
             }
         }
         if (!Files.exists(proxy.map())) {
@@ -138,6 +131,11 @@ public final class PoolCommands {
         }
         call.console().print(text.toString());
         return ExitCode.OK;
+    }
+
+    private static String serverLine(int i, Endpoint member, String checked, Endpoint health) {
+        return "    server m%d %s:%d%s port %d\n"
+                .formatted(i + 1, member.host(), member.port(), checked, health.port());
     }
 
     /** Only root can change the user, and HAProxy does not start with one that is unknown. */

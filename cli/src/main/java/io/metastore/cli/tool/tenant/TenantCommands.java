@@ -227,12 +227,10 @@ public final class TenantCommands {
                                             && hosts(claim.tenant()).contains(host))
                     .forEach(
                             claim -> {
+                                String other = claim.tenant().getName();
                                 throw new ToolFailure(
                                         "--host: %s belongs to the tenant %s in the cluster %s"
-                                                .formatted(
-                                                        host,
-                                                        claim.tenant().getName(),
-                                                        claim.cluster()));
+                                                .formatted(host, other, claim.cluster()));
                             });
         }
     }
@@ -472,11 +470,9 @@ public final class TenantCommands {
         if (pool != null && !call.arguments().isGiven(CLUSTER.name())) {
             removeRemainders(call, pool, tenant.getName());
         }
+        String lost = TenantText.size(removed.getTenant());
         return print(
-                call,
-                removed,
-                "Removed the tenant %s: %s.\n"
-                        .formatted(tenant.getName(), TenantText.size(removed.getTenant())));
+                call, removed, "Removed the tenant %s: %s.\n".formatted(tenant.getName(), lost));
     }
 
     private static TenantResponse remove(ConnectionOptions cluster, TenantInfo tenant) {
@@ -498,11 +494,9 @@ public final class TenantCommands {
                                 .formatted(claim.cluster()));
             }
         }
-        survey.silences()
-                .forEach(
-                        silence ->
-                                call.console()
-                                        .error("warning: a copy may remain, because " + silence));
+        Consumer<String> warn =
+                silence -> call.console().error("warning: a copy may remain, because " + silence);
+        survey.silences().forEach(warn);
     }
 
     /** Returns only if the user agrees, or has given {@link #YES}. */

@@ -94,11 +94,9 @@ final class TenantFlags {
     static String host(String text) {
         String host = text.strip().toLowerCase(Locale.ROOT);
         if (!TenantNames.problemOfHost(host).isEmpty()) {
+            String shown = ControlCharacters.escaped(text);
             throw new IllegalArgumentException(
-                    "\"%s\" %s"
-                            .formatted(
-                                    ControlCharacters.escaped(text),
-                                    TenantNames.problemOfHost(host)));
+                    "\"%s\" %s".formatted(shown, TenantNames.problemOfHost(host)));
         }
         return host;
     }

@@ -48,13 +48,11 @@ record Holding(String name, Optional<MetaStoreCluster> cluster, Optional<Link> l
 
     /** Whether it comes from a move that began at the source, and that was not undone there. */
     boolean succeeds(Holding source) {
-        return info().isPresent()
-                && source.info()
-                        .map(
-                                old ->
-                                        old.getClusterId() == info().orElseThrow().getClusterId()
-                                                && old.getGeneration()
-                                                        < info().orElseThrow().getGeneration())
-                        .orElse(true);
+        return info().isPresent() && source.info().map(old -> isAfter(old)).orElse(true);
+    }
+
+    private boolean isAfter(TenantInfo old) {
+        return old.getClusterId() == info().orElseThrow().getClusterId()
+                && old.getGeneration() < info().orElseThrow().getGeneration();
     }
 }

@@ -237,16 +237,14 @@ public class TenantMoves {
         }
         if (source.is(TenantPlace.HERE)
                 && isWanted(move)
-                && TenantObstacle.in(
-                                () ->
-                                        places.requireRoute(
-                                                move.tenant(),
-                                                source.cluster().orElseThrow(),
-                                                move.target().name()))
-                        .isEmpty()) {
+                && TenantObstacle.in(() -> requireRoute(move, source)).isEmpty()) {
             return hasJustEnded(move, BEFORE_NEW_COPY) ? failed(move) : start(move, Action.MOVE);
         }
         return end(move, "MoveUndone", "the tenant stays in " + source.name());
+    }
+
+    private void requireRoute(TenantMoves.Move move, Holding source) {
+        places.requireRoute(move.tenant(), source.cluster().orElseThrow(), move.target().name());
     }
 
     /** A change of the specification ends the pause. */

@@ -50,11 +50,9 @@ public final class TenantObstacle extends RuntimeException {
                             : text.replaceFirst("authorities", "spec.authority"));
         }
         if (text.startsWith("quota: ") || text.startsWith("limits.")) {
+            String renamed = text.replace("limits.quotaBytes", "quota");
             return new TenantObstacle(
-                    "BadLimit",
-                    "spec."
-                            + text.replace("limits.quotaBytes", "quota")
-                                    .replace("retentionSeconds", "retention"));
+                    "BadLimit", "spec." + renamed.replace("retentionSeconds", "retention"));
         }
         return text.contains("max-tenants")
                 ? new TenantObstacle(

@@ -1,5 +1,6 @@
 package io.metastore.operator.reconcile.tenant;
 
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.metastore.api.tenant.TenantPlace;
 import io.metastore.operator.api.MetaStoreCluster;
@@ -126,10 +127,8 @@ public class TenantPlaces {
 
     /** New connections go to this cluster. Those that exist remain. */
     void point(MetaStoreTenant tenant, String cluster) {
-        client.resource(Services.tenant(tenant, cluster))
-                .fieldManager(Names.MANAGER)
-                .forceConflicts()
-                .serverSideApply();
+        Service service = Services.tenant(tenant, cluster);
+        client.resource(service).fieldManager(Names.MANAGER).forceConflicts().serverSideApply();
     }
 
     void deleteService(MetaStoreTenant tenant) {

@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Proves that a continuous backup can be restored. */
@@ -224,10 +225,8 @@ public final class BackupVerifyCommand {
             Verification.run(catalog, room.path(), shown.watchers(), onResult);
         }
         List<String> problems = new ArrayList<>(catalog.explainedDamage());
-        results.stream()
-                .map(Verification.Result::problem)
-                .filter(text -> !text.isEmpty() && !problems.contains(text))
-                .forEach(problems::add);
+        Predicate<String> isNew = text -> !text.isEmpty() && !problems.contains(text);
+        results.stream().map(Verification.Result::problem).filter(isNew).forEach(problems::add);
         if (needed && problems.isEmpty() && results.isEmpty()) {
             problems.add("there is no base yet");
         }

@@ -230,10 +230,8 @@ public final class TenantRestoreCommand {
         RestorePoint found = point.find(catalog, call.console());
         refuseDefault(own -> own.getClusterId() == found.chapter().getPosition().getClusterId());
         refuseEmpty(found);
-        TenantRoll roll =
-                existing == null && catalog.location().isOfTenant()
-                        ? Rolls.at(catalog, found, point.chosen())
-                        : null;
+        boolean needsRoll = existing == null && catalog.location().isOfTenant();
+        TenantRoll roll = needsRoll ? Rolls.at(catalog, found, point.chosen()) : null;
         if (roll != null) {
             settings = roll.getTenants(0).getSettings();
         }

@@ -185,10 +185,8 @@ final class AlarmFence implements Fence {
     }
 
     private static List<Long> corrupt(Site site) {
-        return site.alarms().stream()
-                .filter(alarm -> alarm.getAlarm() == AlarmType.CORRUPT)
-                .map(AlarmMember::getMemberID)
-                .toList();
+        Predicate<AlarmMember> isCorrupt = alarm -> alarm.getAlarm() == AlarmType.CORRUPT;
+        return site.alarms().stream().filter(isCorrupt).map(AlarmMember::getMemberID).toList();
     }
 
     @Override

@@ -104,13 +104,11 @@ final class LostCommand {
 
     /** With a tenant, import rejects the line, and so cannot write it to the wrong one. */
     private void print(String line) {
-        context.console()
-                .out()
-                .print(
-                        tenant.isEmpty()
-                                ? line
-                                : "{\"tenant\":\"%s\",\"lost\":%s}\n"
-                                        .formatted(tenant, line.strip()));
+        String named =
+                tenant.isEmpty()
+                        ? line
+                        : "{\"tenant\":\"%s\",\"lost\":%s}\n".formatted(tenant, line.strip());
+        context.console().out().print(named);
     }
 
     private int run(Sites sites) {
@@ -131,10 +129,8 @@ final class LostCommand {
         }
         boolean agree = after > 0 || agree(sites, common, last);
         if (last <= common) {
-            note(
-                    "%s: %s is at revision %d"
-                            .formatted(
-                                    agree ? "no key is lost" : "no later key is lost", old, last));
+            String verdict = agree ? "no key is lost" : "no later key is lost";
+            note("%s: %s is at revision %d".formatted(verdict, old, last));
             return ExitCode.OK;
         }
         boolean history = PastEvents.read(old, common + 1, last, this::event);

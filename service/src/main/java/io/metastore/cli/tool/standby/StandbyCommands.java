@@ -3,6 +3,7 @@ package io.metastore.cli.tool.standby;
 import io.metastore.api.TenantFacts;
 import io.metastore.api.admin.StandbyState.Mode;
 import io.metastore.api.admin.StandbyStatusResponse;
+import io.metastore.api.tenant.TenantInfo;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.tool.ExitCode;
@@ -17,6 +18,7 @@ import io.metastore.text.ControlCharacters;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The group {@code standby}, and its command {@code status}. */
@@ -82,13 +84,11 @@ public final class StandbyCommands {
                                     ? StandbyText.json(status, tenants)
                                     : text(status, form) + StandbyText.table(tenants));
             if (!all) {
-                AllTenants.noteLeftOut(
-                        site,
-                        options,
-                        call.console(),
+                Predicate<TenantInfo> isLeftOut =
                         tenant ->
                                 !TenantFacts.isPrimary(tenant)
-                                        || status.getState().getMode() != Mode.PRIMARY);
+                                        || status.getState().getMode() != Mode.PRIMARY;
+                AllTenants.noteLeftOut(site, options, call.console(), isLeftOut);
             }
             boolean keepsUp =
                     StandbyText.keepsUp(status)

@@ -33,11 +33,9 @@ final class StandbyText {
     }
 
     static String lag(StandbyStatusResponse status) {
+        double seconds = status.getLagMillis() / 1e3;
         return String.format(
-                Locale.ROOT,
-                "%.1f s and %d revisions",
-                status.getLagMillis() / 1e3,
-                status.getLagRevisions());
+                Locale.ROOT, "%.1f s and %d revisions", seconds, status.getLagRevisions());
     }
 
     /** What applies to the cluster, by its label. */
