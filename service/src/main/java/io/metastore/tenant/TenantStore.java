@@ -83,6 +83,8 @@ public final class TenantStore {
     }
 
     /**
+     * Removes a record.
+     *
      * @param moved whether its clients belong to another cluster
      */
     public void remove(WriteBatch batch, int number, boolean moved) {

@@ -20,6 +20,8 @@ public final class TenantInfos {
     private TenantInfos() {}
 
     /**
+     * Describes one tenant, without its load.
+     *
      * @param brief whether to leave out the certificates
      */
     public static TenantInfo.Builder of(Tenant tenant, boolean brief) {

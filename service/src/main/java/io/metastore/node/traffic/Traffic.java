@@ -44,6 +44,8 @@ public final class Traffic {
     }
 
     /**
+     * Adds to the traffic of a client.
+     *
      * @param entered whether it is the administrator, who is one client in all tenants
      */
     public void count(Client client, Activity activity, boolean entered) {
