@@ -2,7 +2,6 @@ package io.metastore.copy.follower;
 
 import io.metastore.api.admin.ChangeModeRequest;
 import io.metastore.api.admin.StandbyStatusResponse;
-import io.metastore.api.etcdserverpb.KVGrpc;
 import io.metastore.api.tenant.ListRepeatableWritesResponse;
 import io.metastore.api.tenant.RepeatableWrite;
 import io.metastore.copy.AgentLog;
@@ -30,7 +29,7 @@ public final class LastChanges implements AutoCloseable {
     /** Takes over from the follower, unless the standby has changed since it had this status. */
     public LastChanges(Site source, Site target, StandbyStatusResponse seen, Path work) {
         // The copies below begin with the member that responds to this.
-        var unused = source.call(KVGrpc.getRangeMethod(), Site.CURRENT);
+        var unused = source.alarms();
         this.source = source.acceptingStandby();
         this.target = target;
         ChangeModeRequest.Builder claim =

@@ -38,6 +38,12 @@ public final class ConnectionFlags {
                             "Ping after this much inactivity, at least 10s."),
                     Flag.duration("keepalive-timeout", "6s", "Timeout for a ping."));
 
+    static final Flag POOL =
+            Flag.text(
+                            "pool",
+                            "A file with the clusters of a pool, in place of --endpoints. The tenant's cluster is used.")
+                    .orFrom("METASTORE_POOL");
+
     /** For the tools that connect. */
     public static final List<Flag> OF_TOOLS =
             withCommon(
@@ -68,6 +74,7 @@ public final class ConnectionFlags {
     }
 
     private static List<Flag> withCommon(List<Flag> more) {
-        return Stream.of(COMMON, List.of(Pool.FLAG), more).flatMap(List::stream).toList();
+        return Stream.concat(Stream.concat(COMMON.stream(), Stream.of(POOL)), more.stream())
+                .toList();
     }
 }

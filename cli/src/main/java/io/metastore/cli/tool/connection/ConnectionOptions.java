@@ -94,7 +94,7 @@ public final class ConnectionOptions {
                         new TlsOptions(flags::text),
                         new UserOptions(user),
                         TenantCalls.named(flags, "tenant"));
-        List<Endpoint> ofTenant = Pool.endpointsOfTenant(flags, given);
+        var ofTenant = flags.text("pool").isEmpty() ? null : Pool.endpointsOfTenant(flags, given);
         return ofTenant == null ? given : given.at(ofTenant);
     }
 

@@ -24,11 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The clusters of a pool, with the credentials of the command line. */
 public record Pool(PoolFile file, ConnectionOptions credentials) {
-    public static final Flag FLAG =
-            Flag.text(
-                            "pool",
-                            "A file with the clusters of a pool, in place of --endpoints. The tenant's cluster is used.")
-                    .orFrom("METASTORE_POOL");
+    public static final Flag FLAG = ConnectionFlags.POOL;
 
     /** Null without {@link #FLAG}. */
     public static @Nullable Pool of(Arguments flags) {
