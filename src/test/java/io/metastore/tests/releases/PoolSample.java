@@ -29,6 +29,12 @@ final class PoolSample {
 
     private PoolSample() {}
 
+    /** A line without what no file can set, and without a check's address that is the default. */
+    static String meaning(String line) {
+        return line.replace(" expose-fd listeners", "")
+                .replaceFirst("( (\\S+):\\d+) addr \\2 ", "$1 ");
+    }
+
     /** The lines of HAProxy's configuration that have values of the recorded file. */
     static List<String> read(Tool program, Recording recording, Path scratch) throws IOException {
         Path file = Files.copy(recording.pool(), scratch.resolve("pool.yaml"));
@@ -36,6 +42,7 @@ final class PoolSample {
                 .replace(file.toAbsolutePath().normalize().getParent() + "/", "")
                 .lines()
                 .map(line -> line.strip().replaceFirst("default-server .* (?=send-proxy)", ""))
+                .map(PoolSample::meaning)
                 .filter(
                         line ->
                                 line.matches(

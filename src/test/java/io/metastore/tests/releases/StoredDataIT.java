@@ -117,7 +117,10 @@ final class StoredDataIT {
     void the_file_of_a_pool_means_the_same(Recording recording) throws IOException {
         assertThat(PoolSample.read(Tool.METASTORE, recording, launcher.newDirectory()))
                 .isNotEmpty()
-                .containsExactlyElementsOf(Files.readAllLines(recording.poolContents()));
+                .containsExactlyElementsOf(
+                        Files.readAllLines(recording.poolContents()).stream()
+                                .map(PoolSample::meaning)
+                                .toList());
     }
 
     @ParameterizedTest
