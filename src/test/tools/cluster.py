@@ -74,6 +74,8 @@ class Cluster:
         self.certificates = setup.scratch / "certificates" if tls else None
         self.failed = False
         self.leader = 0
+        # What starts each member.
+        self.wrapper: list[object] = []
         if product != "etcd":
             self.flags += ["--storage", product]
         if self.certificates:
@@ -101,13 +103,24 @@ class Cluster:
             self.flags += [f"{side}cert-file", files / "member.crt", f"{side}key-file", files / "member.key",
                            f"{side}trusted-ca-file", files / "ca.crt", f"{side}client-cert-auth"]
 
+    def slow_down(self, *millis: float) -> None:
+        """Sets the delay of each sync, and optionally of each read. The first call must precede the start."""
+        delays, next_delays = self.directory / "delays", self.directory / "delays.next"
+        next_delays.write_text(" ".join(map(str, millis)))
+        next_delays.replace(delays)
+        self.wrapper = [Path(__file__).with_name("slow_disk.py"), "--delays", delays, "--tally", self.directory / "syncs"]
+
+    def syncs(self) -> int:
+        """Of all members, since they were slowed down."""
+        return (self.directory / "syncs").stat().st_size
+
     def new_member(self) -> Member:
         self.members.append(Member(f"m{len(self.ports) // 2}", self.directory, self.ports))
         return self.members[-1]
 
     def launch(self, member: Member, state: str = "new") -> None:
         program = [self.setup.etcd / "etcd"] if self.product == "etcd" else [self.setup.server, "server"]
-        member.start(member.command([*program, *self.flags], self.scheme, self.members, state), self.environment)
+        member.start(member.command([*self.wrapper, *program, *self.flags], self.scheme, self.members, state), self.environment)
 
     def start(self, new_members: int = 0) -> float:
         """Starts all members, and returns the seconds until the last one serves."""

@@ -16,7 +16,8 @@ import (
 )
 
 const (
-	pods        = "/registry/pods/"
+	registry    = "/registry/"
+	pods        = registry + "pods/"
 	pageObjects = 500
 	// A value begins with the time at which it was sent, in nanoseconds.
 	stampBytes = 19
@@ -38,17 +39,19 @@ func value(r *rand.Rand) string {
 	return text()[from : from+*size]
 }
 
-func update(ctx context.Context, c *clientv3.Client, key, value string, revision int64) (*clientv3.TxnResponse, error) {
+func update(ctx context.Context, c *clientv3.Client, key, value string, revision int64, options ...clientv3.OpOption) (*clientv3.TxnResponse, error) {
 	unchanged := clientv3.Compare(clientv3.ModRevision(key), "=", revision)
-	return c.Txn(ctx).If(unchanged).Then(clientv3.OpPut(key, value)).Else(clientv3.OpGet(key)).Commit()
+	return c.Txn(ctx).If(unchanged).Then(clientv3.OpPut(key, value, options...)).Else(clientv3.OpGet(key)).Commit()
 }
 
 type apiServer struct {
 	*run
 	// The revisions of the objects that existed at the start.
-	known      map[string]int64
-	newest     atomic.Int64
-	lag, pages samples
+	known                    map[string]int64
+	newest                   atomic.Int64
+	lag, pages, reads, locks samples
+	// Of the events in the mix, and of the locks.
+	lease clientv3.LeaseID
 }
 
 func updateObjects(ctx context.Context, clients []*clientv3.Client) {
@@ -56,8 +59,17 @@ func updateObjects(ctx context.Context, clients []*clientv3.Client) {
 	s := &apiServer{known: map[string]int64{}}
 	listing, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
-	for _, kv := range must(clients[0].Get(listing, pods, clientv3.WithPrefix(), clientv3.WithKeysOnly())).Kvs {
-		s.known[string(kv.Key)] = kv.ModRevision
+	watched := pods
+	if *mix {
+		watched = registry
+	}
+	if *mix || *probes {
+		s.lease = must(clients[0].Grant(listing, hourSeconds)).ID
+	}
+	for _, kind := range []string{"pods/", "leases/", "events/"} {
+		for _, kv := range must(clients[0].Get(listing, registry+kind, clientv3.WithPrefix(), clientv3.WithKeysOnly())).Kvs {
+			s.known[string(kv.Key)] = kv.ModRevision
+		}
 	}
 	// Watches outlast the run, to receive its last events.
 	for i := range *watchers {
@@ -65,7 +77,7 @@ func updateObjects(ctx context.Context, clients []*clientv3.Client) {
 	}
 	received := make([]atomic.Int64, len(clients))
 	for i, c := range clients {
-		go s.follow(c.Watch(context.Background(), pods, clientv3.WithPrefix(), clientv3.WithPrevKV()), &received[i])
+		go s.follow(c.Watch(context.Background(), watched, clientv3.WithPrefix(), clientv3.WithPrevKV()), &received[i])
 	}
 
 	s.run = start(ctx)
@@ -73,6 +85,13 @@ func updateObjects(ctx context.Context, clients []*clientv3.Client) {
 	var lister sync.WaitGroup
 	if *lists > 0 {
 		lister.Go(func() { s.list(clients) })
+	}
+	if *probes {
+		go s.probe(&s.reads, readPod(clients))
+		go s.probe(&s.locks, takeLock(clients, s.lease))
+	}
+	for i := range *coldReaders {
+		go s.readAtRandom(clients[i%len(clients)])
 	}
 	total := s.work(*workers, func(number int) { s.write(number, clients[number%len(clients)]) })
 	awaitEvents(received, total.Count)
@@ -86,32 +105,37 @@ func updateObjects(ctx context.Context, clients []*clientv3.Client) {
 		total.Lists = &pages
 		more += "; lists " + pages.String()
 	}
+	if *probes {
+		reads, locks := s.reads.since(0, *duration), s.locks.since(0, *duration)
+		total.Reads, total.Locks = &reads, &locks
+		more += "; reads " + reads.String() + "; locks " + locks.String()
+	}
 	total.showAs("writes", more)
 }
 
 func (s *apiServer) write(worker int, c *clientv3.Client) {
 	random := rand.New(rand.NewSource(int64(worker)))
-	revisions := make([]int64, *objects / *workers)
+	own := make([]object, *objects / *workers)
+	for n := range own {
+		own[n] = newObject(worker, n, random, s.lease)
+		own[n].revision = s.known[own[n].key]
+	}
 	for i := 0; s.Err() == nil; i++ {
 		due := time.Now()
 		if *rate > 0 {
 			due = s.begin.Add(time.Duration(i**workers+worker) * time.Second / time.Duration(*rate))
 			time.Sleep(time.Until(due))
 		}
-		n := i % len(revisions)
-		key := fmt.Sprintf("%snamespace-%d/pod-%d", pods, worker, n)
-		if i < len(revisions) {
-			revisions[n] = s.known[key]
-		}
-		response, err := update(s.Context, c, key, fmt.Sprint(time.Now().UnixNano())+value(random)[stampBytes:], revisions[n])
+		o := &own[i%len(own)]
+		response, err := update(s.Context, c, o.key, o.next(random), o.revision, clientv3.WithLease(o.lease))
 		if err != nil {
 			s.failed(err)
 		} else if response.Succeeded {
-			revisions[n] = response.Header.Revision
+			o.revision = response.Header.Revision
 			s.newest.Store(response.Header.Revision)
 			s.requests.add(time.Since(due))
 		} else if kvs := response.Responses[0].GetResponseRange().Kvs; len(kvs) > 0 {
-			revisions[n] = kvs[0].ModRevision
+			o.revision = kvs[0].ModRevision
 		}
 	}
 }
@@ -127,14 +151,11 @@ func (s *apiServer) follow(watch clientv3.WatchChan, received *atomic.Int64) {
 				fail(fmt.Errorf("watch: revision %d after %d", event.Kv.ModRevision, revision))
 			}
 			revision = event.Kv.ModRevision
-		}
-		if n := len(response.Events); n > 0 {
-			last := response.Events[n-1].Kv.Value
-			if sent, err := strconv.ParseInt(string(last[:min(stampBytes, len(last))]), 10, 64); err == nil {
+			if sent, err := strconv.ParseInt(string(event.Kv.Value[:min(stampBytes, len(event.Kv.Value))]), 10, 64); err == nil {
 				s.lag.add(time.Since(time.Unix(0, sent)))
 			}
-			received.Add(int64(n))
 		}
+		received.Add(int64(len(response.Events)))
 	}
 }
 

@@ -118,6 +118,8 @@ type summary struct {
 	Failed    int64    `json:"failed,omitempty"`
 	Events    *summary `json:"events,omitempty"`
 	Lists     *summary `json:"lists,omitempty"`
+	Reads     *summary `json:"reads,omitempty"`
+	Locks     *summary `json:"locks,omitempty"`
 }
 
 func (s summary) String() string {

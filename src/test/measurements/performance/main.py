@@ -1,7 +1,8 @@
 """Measures MetaStore beside real etcd, and shows each goal beside its figure. Nothing else should use the machine.
 
-Without --size: the speed of three members. In each round, the products take three turns in each part.
-A round takes an hour and 8 GiB of memory. The load is that of a Kubernetes API server.
+By default: three members with pods of 10 to 20 KB, on three disks. In each round, the products take three turns in each part.
+A round takes half an hour and 8 GiB of memory. The load is that of a Kubernetes API server.
+With --small: the same members with objects of 2 KiB and other requests, on the plain disk. A round takes an hour.
 With --ordinary: few writes from the start on, also through a real API server. A round takes half an hour.
 With --size: one member with that much data, by default on RocksDB, in turn with an empty one.
 With --tenants: many tenants on one member, beside as many etcd processes, and beside each other. It takes 20 minutes.
@@ -23,6 +24,7 @@ import tempfile
 import time
 from pathlib import Path
 
+import disks
 import indexes
 import ordinary
 import pools
@@ -43,7 +45,7 @@ DISK_FACTOR = 3
 def parser() -> argparse.ArgumentParser:
     parts = "\n".join(
         f"\n{title}:\n" + "\n".join(f"  {name:12}{text}" for name, text in described.items())
-        for title, described in [("parts", speed.PARTS), ("with --more", speed.MORE),
+        for title, described in [("parts", disks.PARTS), ("parts with --small", speed.PARTS), ("with --small and --more", speed.MORE),
                                  ("parts with --ordinary", ordinary.PARTS),
                                  ("parts with --size", size.PARTS), ("with --size and --more", size.MORE),
                                  ("parts with --tenants", tenants.PARTS), ("parts with --pools", pools.PARTS),
@@ -54,6 +56,8 @@ def parser() -> argparse.ArgumentParser:
     add("--only", default="", metavar="LIST", help="products (etcd,memory,rocksdb) and parts, separated by commas")
     add("--more", action="store_true", help="also the parts that are listed below under --more")
     add("--rounds", type=positive, default=3, metavar="N", help="measurements of which the median counts (3)")
+    add("--turns", type=positive, default=Timing.repeats, metavar="N", help="by default and with --small: turns in each part (3)")
+    add("--small", action="store_true", dest="speed", help="measure objects of 2 KiB, and other requests")
     add("--warm-up", type=positive, metavar="SECONDS",
         help="load before the warm figures (110); with --size, each store gets half of it (60)")
     add("--server", type=Path, default=REPOSITORY / "metastore", metavar="LAUNCHER", help="another build of MetaStore")
@@ -96,8 +100,9 @@ def byte_count(text: str) -> int:
 
 def choose(options: argparse.Namespace) -> tuple[list[str], set[str]]:
     """The products and the parts to measure."""
-    table = next((table for table in (size, ordinary, tenants, pools, recovery, indexes) if getattr(options, table.__name__)), speed)
     words = set(options.only.split(",")) - {""}
+    chosen = [table for table in (size, ordinary, tenants, pools, recovery, indexes, speed) if getattr(options, table.__name__)]
+    table = chosen[0] if chosen else speed if options.more or words & {*speed.PARTS, *speed.MORE} else disks
     if unknown := words - {*PRODUCTS, *table.PARTS, *table.MORE}:
         parser().error(f"--only does not know {', '.join(sorted(unknown))}; see --help")
     products = [name for name in PRODUCTS if name in words] or (["rocksdb"] if options.size else PRODUCTS)
@@ -128,6 +133,7 @@ def smoke(setup: Setup, report: Report) -> None:
     plain = {*speed.PARTS, *speed.MORE} - {"tls"}
     for product, parts in ("etcd", {"warm", "keepalives", "repeated"}), ("memory", plain), ("rocksdb", {"tls"}):
         speed.measure(setup, report, [product], parts)
+    disks.measure(setup, report, ["rocksdb"], set(disks.PARTS), large_store=2000)
     ordinary.measure(setup, report, ["etcd", "memory"], set(ordinary.PARTS), ordinary.Day(60, 1, first_turns=3, later_turns=5))
     tenants.measure(setup, report, ["etcd", "memory"], set(tenants.PARTS), tenants.Scale(3, 20, 200, 1000, 1, 4, 2))
     pools.measure(dataclasses.replace(setup, scratch=Path(tempfile.mkdtemp(dir=setup.scratch))), report, ["memory"], set(pools.PARTS),
@@ -174,19 +180,20 @@ def measure(setup: Setup, report: Report, options: argparse.Namespace) -> None:
     for number in range(options.rounds):
         first = number % len(products)
         report.say(f"round {number + 1} of {options.rounds}")
-        speed.measure(setup, report, products[first:] + products[:first], parts)
+        table = disks if parts <= set(disks.PARTS) else speed
+        table.measure(setup, report, products[first:] + products[:first], parts)
 
 
 def main() -> None:
     options = parser().parse_args()
     choose(options)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    timing = Timing(1, 1, 0.5, 1, 0.5, 0, repeats=1) if options.smoke else size.TIMING if options.size else Timing()
+    timing = Timing(1, 1, 0.5, 1, 0.5, 0, repeats=1) if options.smoke else size.TIMING if options.size else Timing(repeats=options.turns)
     if options.warm_up and not options.smoke:
         timing = dataclasses.replace(timing, warm_up=options.warm_up)
     table = next((name for name in ("smoke", "ordinary", "tenants", "pools", "recovery", "indexes") if getattr(options, name)), "speed")
     name = f"size-{options.size / 1e9:g}GB" if options.size and not options.smoke else table
-    rows = [*speed.ROWS, *ordinary.ROWS, *size.ROWS, *tenants.ROWS, *pools.ROWS, *recovery.ROWS,
+    rows = [*disks.ROWS, *speed.ROWS, *ordinary.ROWS, *size.ROWS, *tenants.ROWS, *pools.ROWS, *recovery.ROWS,
             *indexes.rows(options.indexes or indexes.SMOKE.pods)]
     report = Report(options.out / f"{name}-{time.strftime('%Y%m%d-%H%M%S')}", rows)
     with tempfile.TemporaryDirectory(prefix="metastore-performance.") as scratch:

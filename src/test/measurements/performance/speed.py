@@ -1,4 +1,4 @@
-"""Three members under the load of a Kubernetes API server."""
+"""Three members under the load of a Kubernetes API server, with objects of 2 KiB."""
 
 import contextlib
 import json
