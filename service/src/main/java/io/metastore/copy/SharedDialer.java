@@ -8,14 +8,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Keeps one connection for each member and user, until it is lost. Any thread. */
+/** Keeps a few connections for each member and user, until they are lost. Any thread. */
 final class SharedDialer implements Dialer {
+    /** A large response costs the member time for each stream of its connection. */
+    private static final int HOLDERS_IN_A_ROW = 256;
+
+    private static final int LANES = 8;
+
     /** Its holder may have been idle while the connection was replaced. */
     private final class Shared implements Link {
         private final int endpoint;
         private final int user;
+        private final int lane = Math.floorMod(holders.getAndIncrement() / HOLDERS_IN_A_ROW, LANES);
 
         Shared(int endpoint, int user) {
             this.endpoint = endpoint;
@@ -24,12 +31,12 @@ final class SharedDialer implements Dialer {
 
         @Override
         public Channel channel() {
-            return present(endpoint, user).channel();
+            return present(endpoint, user, lane).channel();
         }
 
         @Override
         public String explain(StatusRuntimeException failure) {
-            return present(endpoint, user).explain(failure);
+            return present(endpoint, user, lane).explain(failure);
         }
 
         @Override
@@ -39,6 +46,7 @@ final class SharedDialer implements Dialer {
     }
 
     private final Dialer dialer;
+    private final AtomicInteger holders = new AtomicInteger();
     private final Map<List<Integer>, Link> links = new HashMap<>();
     private final AtomicReference<CompletableFuture<Boolean>> lastTurn =
             new AtomicReference<>(CompletableFuture.completedFuture(true));
@@ -67,14 +75,14 @@ final class SharedDialer implements Dialer {
         return new Shared(endpoint, user);
     }
 
-    private synchronized Link present(int endpoint, int user) {
-        Link link = links.get(List.of(endpoint, user));
+    private synchronized Link present(int endpoint, int user, int lane) {
+        Link link = links.get(List.of(endpoint, user, lane));
         if (link == null || link.isLost()) {
             if (link != null) {
                 link.close();
             }
             link = dialer.connect(endpoint, user);
-            links.put(List.of(endpoint, user), link);
+            links.put(List.of(endpoint, user, lane), link);
         }
         return link;
     }

@@ -1,5 +1,6 @@
 package io.metastore.message;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerResponse;
@@ -7,6 +8,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Tells the writer of a response that its client can take more, in a task of its own. The transport
@@ -27,6 +29,7 @@ public final class Drain implements Handler<Void> {
 
     private final HttpServerResponse response;
     private final Runnable writer;
+    private BooleanSupplier waits = () -> true;
     private boolean scheduled;
     private long lastTurn;
 
@@ -40,6 +43,16 @@ public final class Drain implements Handler<Void> {
         var drain = new Drain(response, writer);
         response.drainHandler(drain);
         return drain;
+    }
+
+    /**
+     * Spares a writer that has nothing to send. Each large response fills its connection many
+     * times, and all streams hear of each time.
+     */
+    @CanIgnoreReturnValue
+    public Drain onlyIf(BooleanSupplier writerWaits) {
+        waits = writerWaits;
+        return this;
     }
 
     /**
@@ -62,7 +75,7 @@ public final class Drain implements Handler<Void> {
 
     @Override
     public void handle(Void drained) {
-        if (!scheduled) {
+        if (!scheduled && waits.getAsBoolean()) {
             scheduled = true;
             DUE.get().add(this);
             Vertx.currentContext().runOnContext(later -> DUE.get().remove().run());

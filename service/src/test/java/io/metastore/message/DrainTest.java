@@ -51,6 +51,23 @@ final class DrainTest {
     }
 
     @Test
+    void a_writer_that_does_not_wait_is_not_woken() {
+        Buffer body =
+                body(
+                        response -> {
+                            Drain.whenever(response, () -> next++).onlyIf(() -> false);
+                            response.write(part())
+                                    .onSuccess(
+                                            sent ->
+                                                    vertx.runOnContext(
+                                                            later -> response.end(part())));
+                        });
+
+        assertThat(body.length()).isEqualTo(2 * PART_BYTES);
+        assertThat(next).isZero();
+    }
+
+    @Test
     void a_writer_that_waits_once_is_called_once() {
         Buffer body =
                 body(

@@ -44,6 +44,9 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     private boolean ended;
     private boolean cancelled;
 
+    /** Whether the service has last been told that it cannot send. */
+    private boolean unready;
+
     Http2Call(
             ServerMethodDefinition<Q, A> method,
             HttpServerRequest request,
@@ -59,7 +62,9 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
     void start(Metadata headers) {
         request.response().closeHandler(closed -> cancel());
         if (!getMethodDescriptor().getType().serverSendsOneMessage()) {
-            drain = Drain.whenever(request.response(), () -> tell(Listener::onReady));
+            drain =
+                    Drain.whenever(request.response(), () -> tell(Listener::onReady))
+                            .onlyIf(() -> unready);
         }
         guarded(() -> listener = method.getServerCallHandler().startCall(this, headers));
         if (request.response().closed()) {
@@ -172,7 +177,8 @@ final class Http2Call<Q, A> extends ServerCall<Q, A> implements RequestMessages.
 
     @Override
     public boolean isReady() {
-        return !ended && response.isReady() && (drain == null || !drain.isDue());
+        unready = ended || !response.isReady() || (drain != null && drain.isDue());
+        return !unready;
     }
 
     @Override
