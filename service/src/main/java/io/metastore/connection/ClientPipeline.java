@@ -2,7 +2,6 @@ package io.metastore.connection;
 
 import io.metastore.message.VertxInternals;
 import io.metastore.node.kv.MessageMemory;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -52,11 +51,6 @@ import org.jspecify.annotations.Nullable;
 public final class ClientPipeline extends ChannelInboundHandlerAdapter {
     private static final AttributeKey<ClientPipeline> KEY =
             AttributeKey.valueOf(ClientPipeline.class.getName());
-
-    /** A connection delivers this much at most before the event loop serves the next one. */
-    private static final int READ_BYTES_MAX = 16 << 10;
-
-    private static final int READ_BYTES_MIN = 2 << 10;
 
     /** How often a connection may fill its socket in one task; the second time finds it full. */
     private static final int WRITES_PER_TASK = 2;
@@ -268,9 +262,7 @@ public final class ClientPipeline extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         var config = channel.config();
-        config.setRecvByteBufAllocator(
-                new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_MIN, READ_BYTES_MAX)
-                        .maxMessagesPerRead(1));
+        config.setRecvByteBufAllocator(new TimedReads(System::nanoTime));
         config.setOption(ChannelOption.WRITE_SPIN_COUNT, WRITES_PER_TASK);
         config.setOption(ChannelOption.SO_KEEPALIVE, true);
         config.setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), PROBE_SECONDS);

@@ -47,6 +47,10 @@ public final class Proposals implements Proposer {
     private final Object lock = new Object();
     private final ProposalQueue queue;
     private final EntriesInFlight inFlight;
+
+    /** The most commands that have waited at once for their responses in the last few entries. */
+    private int crowd;
+
     private boolean gathering;
     private boolean stopped;
     private boolean givingUp;
@@ -262,13 +266,22 @@ public final class Proposals implements Proposer {
 
     private @Nullable ProposedEntry next() {
         synchronized (lock) {
-            if (queue.isEmpty() || inFlight.isFull() || inFlight.isHeldUp()) {
+            if (queue.isEmpty() || inFlight.isFull() || inFlight.isHeldUp() || isTooFew()) {
                 return null;
             }
+            crowd = Math.max(pending(), crowd * 7 / 8);
             List<PendingCommand> commands = queue.takeEntry(nanoTime.getAsLong());
             commands.forEach(command -> command.enter(Phase.LOG));
             return commands.isEmpty() ? null : inFlight.add(commands);
         }
+    }
+
+    /**
+     * Each entry costs messages, wake-ups and often a sync. So while one is under way, the next
+     * waits for half of a crowd. Few writers never wait.
+     */
+    private boolean isTooFew() {
+        return queue.size() < crowd / 2 && inFlight.commands() > 0;
     }
 
     private void send(ProposedEntry entry) {

@@ -54,6 +54,22 @@ final class ProposalsTest {
     }
 
     @Test
+    void behind_a_crowd_a_command_waits_for_company_but_only_while_an_entry_is_under_way() {
+        eventLoop.hold();
+        for (int i = 0; i < 6; i++) {
+            put("k" + i);
+        }
+        eventLoop.goOn();
+        applied(attempts.get(0));
+
+        put("late");
+        assertThat(attempts).hasSize(2);
+
+        applied(attempts.get(1));
+        assertThat(entry(attempts.get(2)).commands()).hasSize(1);
+    }
+
+    @Test
     void commands_of_one_turn_of_an_event_loop_leave_as_one_entry() {
         eventLoop.hold();
         put("a");
