@@ -27,6 +27,8 @@ import java.util.function.BiFunction;
 /** Says to the node, in its own terms, what the settings say. */
 final class NodeSettingsMapping {
     /** The name of a group begins with a letter, which the id of a cluster may not. */
+    private static final int SHORT_LOG_ENTRIES = 10_000;
+
     private static final String GROUP_PREFIX = "cluster-";
 
     private NodeSettingsMapping() {}
@@ -171,7 +173,16 @@ final class NodeSettingsMapping {
                 config.values().count("election-timeout"),
                 config.values().count("heartbeat-interval"),
                 config.values().choice("read-mode", ReadMode.class),
-                forceNewCluster);
+                forceNewCluster,
+                absenceBytesMax(config));
+    }
+
+    /** The memory engine would have to apply all of a long log at its next start. */
+    private static long absenceBytesMax(NodeConfig config) {
+        boolean wantsShortLog = config.values().whole("snapshot-count") < SHORT_LOG_ENTRIES;
+        return wantsShortLog || config.member().storage() != NodeConfig.Storage.ROCKSDB
+                ? 0
+                : config.values().whole("catch-up-log-bytes");
     }
 
     private static List<String> texts(List<URI> urls) {

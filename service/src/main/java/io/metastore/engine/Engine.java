@@ -15,9 +15,15 @@ public interface Engine extends View, AutoCloseable {
     /**
      * A snapshot for an event loop. A step of a scan takes a bounded time, or throws {@link
      * LongScanException}: an engine may have to pass any number of deleted rows to find the next.
+     * So does any read that would wait for the disk.
      */
     default Snapshot briefSnapshot() {
         return snapshot();
+    }
+
+    /** Whether reads that miss the cache have lately waited for the disk. */
+    default boolean waitsForDisk() {
+        return false;
     }
 
     /**

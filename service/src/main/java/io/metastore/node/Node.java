@@ -289,7 +289,8 @@ public final class Node implements AutoCloseable {
                         membership,
                         tenant.expirer(),
                         tenants,
-                        environment));
+                        environment),
+                environment.executors().readAhead());
     }
 
     private PeerRequestHandler peerRequestHandler() {

@@ -19,6 +19,7 @@ import java.util.List;
  * @param readMode how a leader confirms that it still leads
  * @param forceNewCluster whether this member becomes the only voter, whatever its log says about
  *     others; every entry in its log then counts as committed
+ * @param absenceBytesMax by how much a leader lets its log grow for a member that is away
  */
 public record ConsensusConfig(
         String group,
@@ -31,7 +32,8 @@ public record ConsensusConfig(
         int electionTimeoutMillis,
         int heartbeatIntervalMillis,
         ReadMode readMode,
-        boolean forceNewCluster) {
+        boolean forceNewCluster,
+        long absenceBytesMax) {
     public ConsensusConfig {
         voters = List.copyOf(voters);
         peers = List.copyOf(peers);

@@ -5,9 +5,12 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Applies the entries of the log. The apply thread calls all methods in log order, except {@link
- * #snapshotAbandoned} and {@link #failed}.
+ * #appended}, {@link #snapshotAbandoned} and {@link #failed}.
  */
 public interface StateMachine {
+    /** An entry is being written to the log, and may be committed soon. Must not block. */
+    default void appended(byte[] entry) {}
+
     /** Applies a committed entry. An exception stops the member for good. */
     void apply(long index, long term, byte[] entry);
 

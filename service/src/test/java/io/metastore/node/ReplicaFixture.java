@@ -125,7 +125,8 @@ public final class ReplicaFixture {
                                 stats,
                                 environment.environment()),
                         new RoleTracker(leadership, clock, leases::clockMillis),
-                        new Told());
+                        new Told(),
+                        Runnable::run);
     }
 
     /** Makes this member the leader of a term, the way the library tells it. */

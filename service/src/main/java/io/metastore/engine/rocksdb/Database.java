@@ -6,6 +6,7 @@ import io.metastore.engine.Cursor;
 import io.metastore.engine.Direction;
 import io.metastore.engine.EngineException;
 import io.metastore.engine.Keyspace;
+import io.metastore.engine.LongScanException;
 import io.metastore.engine.Snapshot;
 import io.metastore.engine.WriteBatch;
 import io.metastore.engine.memory.MemoryEngine;
@@ -66,6 +67,7 @@ final class Database {
     private final MemoryEngine meta = new MemoryEngine();
     private final LeaseCache leases = new LeaseCache();
     private final HistoryRelease historyRelease = new HistoryRelease();
+    final DiskWaits diskWaits = new DiskWaits();
     private volatile Published published;
 
     /** As last calculated, by any thread. */
@@ -353,7 +355,7 @@ final class Database {
 
     byte @Nullable [] get(ColumnFamilyHandle family, ReadOptions options, byte[] key) {
         try {
-            return rocks.get(family, options, key);
+            return diskWaits.get(rocks, family, options, key);
         } catch (RocksDBException e) {
             throw failed("read", e);
         }
@@ -372,8 +374,12 @@ final class Database {
         return withValues(keyspace, readOptions, rows);
     }
 
-    EngineException failed(String what, RocksDBException e) {
-        return failed(what, directory, e);
+    RuntimeException failed(String what, RocksDBException e) {
+        boolean gaveUp =
+                what.equals("read")
+                        && e.getStatus() != null
+                        && e.getStatus().getCode() == Status.Code.Incomplete;
+        return gaveUp ? new LongScanException() : failed(what, directory, e);
     }
 
     private static EngineException failed(String what, Path directory, RocksDBException e) {

@@ -1,7 +1,6 @@
 package io.metastore.engine.rocksdb;
 
 import io.metastore.engine.Cursor;
-import io.metastore.engine.LongScanException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
@@ -9,7 +8,6 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
-import org.rocksdb.Status;
 
 /**
  * Scans a column family between two bounds. RocksDB knows the bounds, so it does not search for
@@ -53,7 +51,8 @@ final class DatabaseCursor implements Cursor {
         // Compactions, hashes and backups read it once, and would displace what requests need.
         options.setFillCache(!database.histories().contains(family));
         if (bounds.skipsMax() != Bounds.ANY_SKIPS) {
-            options.setMaxSkippableInternalKeys(bounds.skipsMax());
+            options.setMaxSkippableInternalKeys(bounds.skipsMax())
+                    .setReadTier(database.diskWaits.briefTier());
         }
         if (snapshot != null) {
             options.setSnapshot(snapshot);
@@ -115,9 +114,7 @@ final class DatabaseCursor implements Cursor {
         try {
             rows.status();
         } catch (RocksDBException e) {
-            if (e.getStatus() != null && e.getStatus().getCode() == Status.Code.Incomplete) {
-                throw new LongScanException();
-            }
+
             throw database.failed("read", e);
         }
         return false;

@@ -98,7 +98,8 @@ final class FamilyOptions implements AutoCloseable {
         // DatabaseMaintenance.releaseHistory decides when its deletions are worth a merge.
         this.history =
                 family(filtered(table(budget, HISTORY_BLOCK_BYTES), budget), large, List.of())
-                        .setMaxBytesForLevelBase(HISTORY_BASE_LEVEL_BUFFERS * large);
+                        .setMaxBytesForLevelBase(HISTORY_BASE_LEVEL_BUFFERS * large)
+                        .setCompressionOptions(quickly);
         this.index =
                 changedByChance(
                         family(table(budget, BLOCK_BYTES), small, List.of(runsOfDeletions)));

@@ -182,6 +182,12 @@ public final class RocksDbEngine implements Engine {
         return snapshot(BRIEF_SKIPS_MAX);
     }
 
+    @Override
+    public boolean waitsForDisk() {
+        Database database = current;
+        return database != null && database.diskWaits.areCommon();
+    }
+
     private Snapshot snapshot(long skipsMax) {
         Database database = enter();
         try {
@@ -338,7 +344,7 @@ public final class RocksDbEngine implements Engine {
     }
 
     /** Returns the current database and keeps it open until the caller leaves it. */
-    private Database enter() {
+    Database enter() {
         while (true) {
             Database database = current;
             if (database == null) {

@@ -31,6 +31,9 @@ final class RocksDbSnapshot implements Snapshot {
         this.database = database;
         this.snapshot = database.rocks().getSnapshot();
         this.options = new ReadOptions().setSnapshot(snapshot);
+        if (skipsMax != Bounds.ANY_SKIPS) {
+            options.setReadTier(database.diskWaits.briefTier());
+        }
         Database.Published newest = database.published();
         this.published = newest.sequence() == snapshot.getSequenceNumber() ? newest : null;
     }

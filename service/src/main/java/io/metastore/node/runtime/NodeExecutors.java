@@ -47,6 +47,11 @@ public interface NodeExecutors extends AutoCloseable {
      */
     Executor browsing();
 
+    /** Many threads that wait for the disk. Drops tasks when too many wait. */
+    default Executor readAhead() {
+        return task -> {};
+    }
+
     /** Stops all threads. Drops tasks that have not begun and waits a while for the others. */
     @Override
     void close();

@@ -24,12 +24,15 @@ record NodeThreads(
         ScheduledExecutorService passwords,
         ExecutorService backups,
         ExecutorService browsing,
+        ExecutorService readAhead,
         ExecutorService workers)
         implements NodeExecutors {
     /** Large reads that may wait for a worker. Further ones fail with TOO_MANY_REQUESTS. */
     static final int WAITING_READS_MAX = 16_384;
 
     private static final int BROWSING_THREADS = 2;
+    private static final int READ_AHEAD_THREADS = 16;
+    private static final int READS_AHEAD_MAX = 1024;
 
     private static final long STOP_SECONDS_MAX = 10;
 
@@ -55,6 +58,11 @@ record NodeThreads(
                         waitingSearchesMax,
                         "metastore-browse",
                         new ThreadPoolExecutor.AbortPolicy()),
+                pool(
+                        READ_AHEAD_THREADS,
+                        READS_AHEAD_MAX,
+                        "metastore-read-ahead",
+                        new ThreadPoolExecutor.DiscardPolicy()),
                 pool(workerThreads, WAITING_READS_MAX, "metastore-worker", NodeThreads::refuse));
     }
 
@@ -73,6 +81,7 @@ record NodeThreads(
             indexing,
             workers,
             browsing,
+            readAhead,
             snapshots,
             defragmentation,
             hashes,

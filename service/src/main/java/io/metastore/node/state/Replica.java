@@ -4,6 +4,7 @@ import io.metastore.apply.EntryResult;
 import io.metastore.raft.StateMachine;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /**
  * This member's copy of the replicated state, driven by the log. The apply thread is its only
@@ -33,18 +34,26 @@ public final class Replica implements StateMachine {
     private final StateSnapshots snapshots;
     private final RoleTracker role;
     private final Listener listener;
+    private final ReadAhead readAhead;
 
     public Replica(
             Stores stores,
             EntryApplier entries,
             StateSnapshots snapshots,
             RoleTracker role,
-            Listener listener) {
+            Listener listener,
+            Executor readers) {
         this.stores = stores;
         this.entries = entries;
         this.snapshots = snapshots;
         this.role = role;
         this.listener = listener;
+        readAhead = new ReadAhead(stores.engine(), readers);
+    }
+
+    @Override
+    public void appended(byte[] entry) {
+        readAhead.appended(entry);
     }
 
     @Override

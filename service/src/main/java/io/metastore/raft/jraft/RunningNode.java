@@ -76,6 +76,7 @@ final class RunningNode implements AutoCloseable {
     private final boolean forceNewCluster;
     private final Runnable firstElection;
     private volatile boolean opened;
+    private volatile List<Long> others = List.of();
 
     RunningNode(
             ConsensusConfig config,
@@ -110,8 +111,10 @@ final class RunningNode implements AutoCloseable {
         JRaftOptions.apply(config, directory, options);
         this.transfers = new Transfers(observer, line -> line.to(LOG), System::nanoTime);
         this.log = directory.raftLog(allowsSegments, observer);
+        log.onAppend(driver::appended);
         this.snapshotDelay =
                 new SnapshotDelay(
+                        config.absenceBytesMax(),
                         System::nanoTime,
                         log::writtenBytes,
                         directory.log().toFile()::getUsableSpace,
@@ -218,7 +221,8 @@ final class RunningNode implements AutoCloseable {
     }
 
     private void snapshotUnlessDelayed() {
-        if (snapshotDelay.isDelayed(driver.leads() && node.isLeader(false))) {
+        boolean leads = driver.leads() && node.isLeader(false);
+        if (snapshotDelay.isDelayed(leads ? others : List.of(), driver.appliedIndex().get())) {
             A_SECOND_LATER.execute(this::snapshotUnlessDelayed);
         } else {
             snapshotDue.set(false);
@@ -254,6 +258,7 @@ final class RunningNode implements AutoCloseable {
     /** Records where members are reached, for this run and for the next start. */
     void reachAt(Collection<Peer> members) {
         network.reachAt(members);
+        others = members.stream().map(Peer::id).filter(id -> id != PeerIds.idOf(self)).toList();
     }
 
     CompletionStage<Void> change(GroupChange change) {
@@ -278,6 +283,7 @@ final class RunningNode implements AutoCloseable {
             forceNewCluster();
         }
         driver.opened();
+        snapshotDelay.taken(driver.appliedIndex().get());
         firstElection.run();
     }
 

@@ -3,21 +3,22 @@ package io.metastore.raft.jraft;
 import io.metastore.log.LogLine;
 import io.metastore.raft.ConsensusObserver;
 import io.metastore.raft.jraft.network.SnapshotFileService;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jboss.logging.Logger;
 
 /**
- * Delays snapshots from when a member begins to fetch the last one until it has caught up. Another
- * snapshot would truncate entries that the member needs next. It would have to fetch a snapshot
- * again, and under steady writes it might never catch up. The delay is bounded, because the log
- * grows meanwhile. Any thread.
+ * Delays a snapshot that would truncate entries that a member still needs: one that is away, or has
+ * begun to fetch the last snapshot. It would have to fetch a snapshot again, and under steady
+ * writes it might never catch up. The delay is bounded, because the log grows meanwhile. Any
+ * thread.
  */
 final class SnapshotDelay implements SnapshotFileService.Listener {
     /** How long a member may neither fetch the snapshot nor confirm entries, as for a restart. */
-    static final long ABSENCE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+    static final long ABSENCE_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
     /**
      * The log may grow by this much, or by the size of the snapshot if that is more. Beyond that,
@@ -35,13 +36,28 @@ final class SnapshotDelay implements SnapshotFileService.Listener {
         private long snapshotBytes;
         private long matchIndex;
         private long progressNanos;
+
+        /** From the beginning of a transfer until it has caught up. */
+        private boolean copies;
+
+        private boolean givenUp;
+
+        Member(long nowNanos) {
+            progressNanos = nowNanos;
+        }
     }
+
+    private final long absenceBytesMax;
 
     private final LongSupplier nanoTime;
     private final LongSupplier writtenBytes;
     private final LongSupplier freeBytes;
     private final ConsensusObserver observer;
-    private final Map<Long, Member> catchingUp = new ConcurrentHashMap<>();
+    private final Map<Long, Member> members = new HashMap<>();
+
+    /** The next snapshot truncates the log up to here. */
+    private long snapshotIndex;
+
     private boolean delaying;
     private long sinceBytes;
 
@@ -50,10 +66,12 @@ final class SnapshotDelay implements SnapshotFileService.Listener {
      * @param freeBytes the free space on its disk
      */
     SnapshotDelay(
+            long absenceBytesMax,
             LongSupplier nanoTime,
             LongSupplier writtenBytes,
             LongSupplier freeBytes,
             ConsensusObserver observer) {
+        this.absenceBytesMax = absenceBytesMax;
         this.nanoTime = nanoTime;
         this.writtenBytes = writtenBytes;
         this.freeBytes = freeBytes;
@@ -62,51 +80,64 @@ final class SnapshotDelay implements SnapshotFileService.Listener {
 
     @Override
     public synchronized void began(long memberId, long snapshotBytes) {
-        Member member = catchingUp.computeIfAbsent(memberId, id -> new Member());
+        Member member = member(memberId);
+        member.copies = true;
+        member.givenUp = false;
         member.attempts++;
         member.snapshotBytes = snapshotBytes;
     }
 
     @Override
     public synchronized void ended(long memberId) {
-        Member member = catchingUp.get(memberId);
-        if (member != null && member.attempts > 0) {
+        Member member = member(memberId);
+        if (member.attempts > 0) {
             member.attempts--;
             member.progressNanos = nanoTime.getAsLong();
         }
     }
 
     /** A member has all entries up to an index. Called for each response, so it must be cheap. */
-    void matched(long memberId, long index, long committedIndex) {
-        Member member = catchingUp.isEmpty() ? null : catchingUp.get(memberId);
-        if (member == null) {
-            return;
+    synchronized void matched(long memberId, long index, long committedIndex) {
+        Member member = member(memberId);
+        if (index > 0 && index >= committedIndex) {
+            member.copies = false;
+            member.givenUp = false;
         }
-        synchronized (this) {
-            if (index > 0 && index >= committedIndex) {
-                catchingUp.remove(memberId);
-            } else if (index > member.matchIndex) {
-                member.matchIndex = index;
-                member.progressNanos = nanoTime.getAsLong();
-            }
+        if (index > member.matchIndex || index >= committedIndex) {
+            member.matchIndex = index;
+            member.progressNanos = nanoTime.getAsLong();
         }
     }
 
+    private Member member(long id) {
+        return members.computeIfAbsent(id, first -> new Member(nanoTime.getAsLong()));
+    }
+
+    synchronized void taken(long index) {
+        snapshotIndex = index;
+    }
+
     /**
-     * Whether the snapshot that is due now has to wait.
+     * Whether the snapshot that is due now has to wait. Otherwise, it counts as taken.
      *
-     * @param leads whether other members get their entries from this one
+     * @param followers the other members; none unless this one leads
      */
-    synchronized boolean isDelayed(boolean leads) {
+    synchronized boolean isDelayed(List<Long> followers, long appliedIndex) {
         if (!delaying) {
             sinceBytes = writtenBytes.getAsLong();
         }
         long keptBytes = writtenBytes.getAsLong() - sinceBytes;
-        if (!leads) {
-            catchingUp.clear();
+        members.keySet().retainAll(followers);
+        delaying = false;
+        for (long id : followers) {
+            Member member = member(id);
+            boolean behind = absenceBytesMax > 0 && member.matchIndex < snapshotIndex;
+            if ((member.copies || behind) && !member.givenUp) {
+                member.givenUp = givesUp(id, member, keptBytes);
+                delaying |= !member.givenUp;
+            }
         }
-        catchingUp.entrySet().removeIf(next -> givesUp(next.getKey(), next.getValue(), keptBytes));
-        delaying = !catchingUp.isEmpty();
+        snapshotIndex = delaying ? snapshotIndex : appliedIndex;
         observer.logKept(delaying ? keptBytes : 0);
         return delaying;
     }
@@ -116,7 +147,9 @@ final class SnapshotDelay implements SnapshotFileService.Listener {
         if (member.attempts == 0
                 && nanoTime.getAsLong() - member.progressNanos >= ABSENCE_NANOS_MAX) {
             reason = "it makes no progress";
-        } else if (keptBytes > Math.max(KEPT_BYTES_MIN, member.snapshotBytes)) {
+        } else if (!member.copies && keptBytes > absenceBytesMax) {
+            reason = "that is more than catch-up-log-bytes";
+        } else if (member.copies && keptBytes > Math.max(KEPT_BYTES_MIN, member.snapshotBytes)) {
             reason = "clients write faster than it receives";
         } else if (keptBytes > freeBytes.getAsLong() / FREE_FRACTION) {
             reason = "the disk has too little room";

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
+import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
@@ -105,6 +106,13 @@ final class StateMachineDriver extends StateMachineAdapter {
         }
         complete(closures, Status.OK());
         applied.run();
+    }
+
+    /** Called by the thread of the log. */
+    void appended(LogEntry entry) {
+        if (entry.getData() != null && entry.getData().hasRemaining()) {
+            machine.appended(bytes(entry.getData()));
+        }
     }
 
     /** Skips empty entries, which {@link GroupChanges} appends. */

@@ -139,6 +139,7 @@ final class ForceNewClusterTest {
                 config.electionTimeoutMillis(),
                 config.heartbeatIntervalMillis(),
                 config.readMode(),
-                true);
+                true,
+                0);
     }
 }

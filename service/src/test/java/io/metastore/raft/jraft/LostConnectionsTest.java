@@ -62,7 +62,8 @@ final class LostConnectionsTest {
                                     1000,
                                     100,
                                     ReadMode.INDEX,
-                                    false),
+                                    false,
+                                    0),
                             SILENCE_MILLIS));
         }
         members.forEach(TestMember::start);

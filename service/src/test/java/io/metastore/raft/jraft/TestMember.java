@@ -76,7 +76,8 @@ public final class TestMember implements AutoCloseable {
                 ELECTION_MILLIS,
                 HEARTBEAT_MILLIS,
                 ReadMode.INDEX,
-                false);
+                false,
+                0);
     }
 
     /** The same member with other times. */
@@ -93,7 +94,8 @@ public final class TestMember implements AutoCloseable {
                 electionTimeoutMillis,
                 heartbeatIntervalMillis,
                 config.readMode(),
-                config.forceNewCluster());
+                config.forceNewCluster(),
+                config.absenceBytesMax());
     }
 
     /** Answers with the request and this member's id. */

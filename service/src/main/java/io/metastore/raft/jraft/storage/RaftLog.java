@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,7 @@ public final class RaftLog implements LogStorage {
     private final DatabaseLog database;
 
     private volatile @Nullable SegmentLog segments;
+    private volatile Consumer<LogEntry> appending = entry -> {};
     private boolean databaseOpen;
     private boolean moveTried;
     private boolean failed;
@@ -94,6 +96,11 @@ public final class RaftLog implements LogStorage {
                 entry.getOldPeers() == null
                         ? new Configuration()
                         : new Configuration(entry.getOldPeers(), entry.getOldLearners()));
+    }
+
+    /** The listener gets each entry before it is written. */
+    public void onAppend(Consumer<LogEntry> listener) {
+        appending = listener;
     }
 
     public Operations operations() {
@@ -157,6 +164,7 @@ public final class RaftLog implements LogStorage {
             operations.begin();
             moveToSegments();
         }
+        entries.forEach(appending);
         long startNanos = System.nanoTime();
         long before = writtenBytes();
         boolean appended =
