@@ -3,12 +3,10 @@ package io.metastore.cli.bench;
 import io.metastore.cli.bench.load.KeyOrder;
 import io.metastore.cli.bench.load.KeyPreloader;
 import io.metastore.cli.bench.load.Keys;
+import io.metastore.cli.bench.load.KvLoad;
 import io.metastore.cli.bench.load.LeaseKeepAliveLoad;
 import io.metastore.cli.bench.load.LockLoad;
 import io.metastore.cli.bench.load.MixedLoad;
-import io.metastore.cli.bench.load.PutLoad;
-import io.metastore.cli.bench.load.RangeLoad;
-import io.metastore.cli.bench.load.TxnLoad;
 import io.metastore.cli.bench.load.Values;
 import io.metastore.cli.bench.load.WatchLoad;
 import io.metastore.cli.bench.run.LoadContext;
@@ -33,7 +31,7 @@ record Loads(Arguments flags, ToolContext context) {
         Keys keys = keys("key-space");
         KeyOrder order = order(1);
         Values values = values(0);
-        return connected -> new PutLoad(connected, keys, order, values);
+        return connected -> KvLoad.put(connected, keys, order, values);
     }
 
     Plan range() {
@@ -42,9 +40,9 @@ record Loads(Arguments flags, ToolContext context) {
         Keys keys = keys("key-space");
         KeyOrder order = order(keysEach);
         Values values = values(0);
-        var reading = new RangeLoad.Reading(keysEach, limit, flags.isOn("serializable"));
+        var reading = new KvLoad.Reading(keysEach, limit, flags.isOn("serializable"));
         return connected ->
-                new RangeLoad(
+                KvLoad.range(
                         connected,
                         keys,
                         order,
@@ -57,7 +55,7 @@ record Loads(Arguments flags, ToolContext context) {
         int ops = neighbours("ops");
         KeyOrder order = order(ops);
         Values values = values(0);
-        return connected -> new TxnLoad(connected, keys, order, values, ops);
+        return connected -> KvLoad.txn(connected, keys, order, values, ops);
     }
 
     Plan mixed() {
@@ -65,11 +63,11 @@ record Loads(Arguments flags, ToolContext context) {
         KeyOrder order = order(1);
         Values values = values(0);
         int percent = (int) flags.number("reads", 0, MixedLoad.PERCENT);
-        var reading = new RangeLoad.Reading(1, 0, flags.isOn("serializable"));
+        var reading = new KvLoad.Reading(1, 0, flags.isOn("serializable"));
         return connected -> {
             var preloader = new KeyPreloader(connected, keys, values, context.progress("keys"));
-            var reads = new RangeLoad(connected, keys, order, reading, preloader);
-            var writes = new PutLoad(connected, keys, order, values);
+            var reads = KvLoad.range(connected, keys, order, reading, preloader);
+            var writes = KvLoad.put(connected, keys, order, values);
             return new MixedLoad(connected, percent, reads, writes);
         };
     }

@@ -64,7 +64,7 @@ public final class KeyPreloader {
     }
 
     private void writeKeys() {
-        var puts = new PutLoad(loadContext, keys, new KeyOrder(keys.count(), true), values);
+        var puts = KvLoad.put(loadContext, keys, new KeyOrder(keys.count(), true), values);
         List<Operation> clients = IntStream.range(0, CLIENTS).mapToObj(puts::client).toList();
         var pacing = new Pacing(0, LoadLimit.of(keys.count()), loadContext.nanoTime());
         var phase = new Phase(clients, pacing, loadContext.timer(), loadContext.nanoTime());

@@ -14,10 +14,10 @@ public final class MixedLoad implements Workload {
 
     private final LoadContext context;
     private final int readPercent;
-    private final RangeLoad reads;
-    private final PutLoad writes;
+    private final KvLoad reads;
+    private final KvLoad writes;
 
-    public MixedLoad(LoadContext context, int readPercent, RangeLoad reads, PutLoad writes) {
+    public MixedLoad(LoadContext context, int readPercent, KvLoad reads, KvLoad writes) {
         this.context = context;
         this.readPercent = readPercent;
         this.reads = reads;

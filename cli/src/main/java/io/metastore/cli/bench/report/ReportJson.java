@@ -1,11 +1,10 @@
 package io.metastore.cli.bench.report;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A report as JSON. The names of its fields are stable. */
+/** A report as JSON. The names of its fields are stable, also those of the records in it. */
 final class ReportJson {
     private static final double THOUSAND = 1000;
 
@@ -33,30 +32,14 @@ final class ReportJson {
         fields.put("name", series.name());
         fields.put("succeeded", series.succeeded());
         fields.put("failed", series.failed());
-        fields.put("failures", series.failures().stream().map(ReportJson::failure).toList());
+        fields.put("failures", series.failures());
         fields.put("seconds", rounded(series.seconds()));
         fields.put("perSecond", rounded(series.perSecond()));
         for (Statistic statistic : series.statistics()) {
             Double millis = statistic.millis();
             fields.put(statistic.field(), millis == null ? null : rounded(millis));
         }
-        List<LatencyBins.Bin> bins = LatencyBins.of(series.latencies());
-        fields.put("histogram", bins.stream().map(ReportJson::bin).toList());
-        return fields;
-    }
-
-    private static Map<String, Object> failure(FailureCount failure) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("code", failure.code());
-        fields.put("count", failure.count());
-        fields.put("example", failure.example());
-        return fields;
-    }
-
-    private static Map<String, Object> bin(LatencyBins.Bin bin) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("upToMillis", bin.upToMillis());
-        fields.put("count", bin.count());
+        fields.put("histogram", LatencyBins.of(series.latencies()));
         return fields;
     }
 
