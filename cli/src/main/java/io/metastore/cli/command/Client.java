@@ -8,6 +8,9 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
 import io.grpc.stub.MetadataUtils;
+import io.metastore.api.etcdserverpb.MaintenanceGrpc;
+import io.metastore.api.etcdserverpb.StatusRequest;
+import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.cli.flags.Arguments;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
@@ -120,6 +123,10 @@ public final class Client implements AutoCloseable {
     /** A stub for streams that end when the member loses its leader. */
     public <S extends AbstractStub<S>> S stubWithLeader(Function<Channel, S> type) {
         return type.apply(with(channel, HAS_LEADER, "true")).withWaitForReady();
+    }
+
+    public StatusResponse status() {
+        return stub(MaintenanceGrpc::newBlockingStub).status(StatusRequest.getDefaultInstance());
     }
 
     /** For sessions and locks. Closing it leaves this connection open. */

@@ -1,5 +1,6 @@
 package io.metastore.cli.command;
 
+import com.google.common.base.CaseFormat;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.metastore.cli.tool.connection.Connection;
@@ -31,11 +32,6 @@ public final class RpcErrors {
 
     /** Go writes {@code NotFound} for {@code NOT_FOUND}. */
     private static String goName(Status.Code code) {
-        var name = new StringBuilder();
-        for (String word : code.name().split("_", -1)) {
-            name.append(word.charAt(0))
-                    .append(word.substring(1).toLowerCase(java.util.Locale.ROOT));
-        }
-        return name.toString();
+        return CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.UPPER_CAMEL, code.name());
     }
 }

@@ -5,8 +5,6 @@ import io.grpc.StatusRuntimeException;
 import io.metastore.api.EtcdError;
 import io.metastore.api.admin.AdminGrpc;
 import io.metastore.api.admin.AdminGrpc.AdminBlockingStub;
-import io.metastore.api.etcdserverpb.MaintenanceGrpc;
-import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.cli.command.Client;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.command.RpcErrors;
@@ -117,10 +115,7 @@ public final class AdminRequest<T> {
     }
 
     private static long clusterId(Client member) {
-        return member.stub(MaintenanceGrpc::newBlockingStub)
-                .status(StatusRequest.getDefaultInstance())
-                .getHeader()
-                .getClusterId();
+        return member.status().getHeader().getClusterId();
     }
 
     /** Throws the failure, unless it is one of this member alone. */

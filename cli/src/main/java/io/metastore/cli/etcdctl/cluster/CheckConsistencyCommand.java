@@ -2,9 +2,7 @@ package io.metastore.cli.etcdctl.cluster;
 
 import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
-import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.RangeRequest;
-import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.cli.command.Client;
 import io.metastore.cli.command.Command;
 import io.metastore.cli.command.Invocation;
@@ -118,9 +116,7 @@ The exit code is 1 after a fault, and also if a member could not be checked. The
             try {
                 Client client = call.connectTo(endpoint);
                 clients.add(client);
-                if (!client.stub(MaintenanceGrpc::newBlockingStub)
-                        .status(StatusRequest.getDefaultInstance())
-                        .getIsLearner()) {
+                if (!client.status().getIsLearner()) {
                     members.add(new CheckedMember(endpoint, client, range, seen, start));
                 }
             } catch (StatusRuntimeException | CommandFailure e) {

@@ -1,9 +1,7 @@
 package io.metastore.cli.etcdctl.cluster;
 
 import io.grpc.StatusRuntimeException;
-import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.Member;
-import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.cli.command.Invocation;
 import io.metastore.cli.flags.CommandFailure;
 import io.metastore.cli.flags.ExitCodes;
@@ -49,11 +47,7 @@ record Members(List<String> endpoints, boolean complete) {
         if (!isCluster(call)) {
             return chosen(call);
         }
-        long leader =
-                call.client()
-                        .stub(MaintenanceGrpc::newBlockingStub)
-                        .status(StatusRequest.getDefaultInstance())
-                        .getLeader();
+        long leader = call.client().status().getLeader();
         Comparator<Member> leaderLast = Comparator.comparing(member -> member.getID() == leader);
         // False comes before true.
         return of(call, call.members(false).stream().sorted(leaderLast).toList());

@@ -2,7 +2,6 @@ package io.metastore.cli.etcdctl.cluster;
 
 import io.metastore.api.etcdserverpb.MaintenanceGrpc;
 import io.metastore.api.etcdserverpb.MoveLeaderRequest;
-import io.metastore.api.etcdserverpb.StatusRequest;
 import io.metastore.api.etcdserverpb.StatusResponse;
 import io.metastore.cli.command.Client;
 import io.metastore.cli.command.Command;
@@ -38,9 +37,7 @@ public final class MoveLeaderCommand {
         List<String> endpoints = Members.given(call);
         for (String endpoint : endpoints) {
             try (Client member = call.connectTo(endpoint)) {
-                StatusResponse status =
-                        member.stub(MaintenanceGrpc::newBlockingStub)
-                                .status(StatusRequest.getDefaultInstance());
+                StatusResponse status = member.status();
                 if (status.getHeader().getMemberId() == status.getLeader()) {
                     return move(call, member, status.getLeader(), target);
                 }

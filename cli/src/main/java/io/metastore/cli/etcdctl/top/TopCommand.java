@@ -133,9 +133,9 @@ public final class TopCommand {
         boolean shown = false;
         while (!call.terminal().out().checkError() && !quit.isPressed()) {
             try {
-                TopAnswer answer = measure(call, request);
+                TopText answer = measure(call, request);
                 if (live) {
-                    Screen.ofTerminal().show(answer.text()::lines, call.terminal());
+                    Screen.ofTerminal().show(answer::lines, call.terminal());
                 } else {
                     call.print(answer);
                 }
@@ -154,9 +154,9 @@ public final class TopCommand {
         }
     }
 
-    private static TopAnswer measure(Invocation call, TopRequest request) {
+    private static TopText measure(Invocation call, TopRequest request) {
         Duration takes = MEMBER_TIME.plusMillis(request.getIntervalMillis());
-        return new TopAnswer(send(call, takes, admin -> admin.top(request)), TenantNotes.ask(call));
+        return new TopText(send(call, takes, admin -> admin.top(request)), TenantNotes.ask(call));
     }
 
     private static void space(Invocation call, SpaceRequest request) {

@@ -3,7 +3,11 @@ package io.metastore.cli.etcdctl.top;
 import io.metastore.api.admin.Load;
 import io.metastore.api.admin.TopResponse;
 import io.metastore.api.admin.TopRow;
+import io.metastore.cli.output.Answer;
+import io.metastore.cli.output.GoJson;
+import io.metastore.cli.output.Lines;
 import io.metastore.cli.tool.TextTable;
+import io.metastore.result.TopJson;
 import io.metastore.text.ByteSize;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +16,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A measurement for people. */
-record TopText(TopResponse top, List<String> ofTenants) {
+/** A measurement for people. Its JSON has the fields of the HTTP interface. */
+record TopText(TopResponse message, List<String> ofTenants) implements Answer {
     private static final int LISTS = 3;
 
     /** As many words as fit into 80 columns, or one long word. */
@@ -21,7 +25,7 @@ record TopText(TopResponse top, List<String> ofTenants) {
 
     /** The lists are shortened to fit into the height. */
     List<String> lines(int height) {
-        var members = new MemberRows(top.getMembersList());
+        var members = new MemberRows(message.getMembersList());
         List<String> lines = new ArrayList<>(summary());
         lines.add("");
         lines.addAll(members.lines());
@@ -35,8 +39,19 @@ record TopText(TopResponse top, List<String> ofTenants) {
         return lines;
     }
 
-    String tables() {
-        var members = new MemberRows(top.getMembersList());
+    @Override
+    public void simple(Lines lines) {
+        lines(Integer.MAX_VALUE).forEach(lines::line);
+    }
+
+    @Override
+    public String json(boolean hex) {
+        return GoJson.readableLine(TopJson.of(message));
+    }
+
+    @Override
+    public String tableText() {
+        var members = new MemberRows(message.getMembersList());
         var text = new StringBuilder(String.join("\n", summary())).append('\n');
         text.append(TextTable.of(members.table(), false));
         notes(members).forEach(line -> text.append(line).append('\n'));
@@ -47,8 +62,8 @@ record TopText(TopResponse top, List<String> ofTenants) {
     private List<String> summary() {
         String total =
                 "Per second: %s requests, %s writes, %s, %s events"
-                        .formatted(row(top.getTotal(), "").toArray());
-        return top.getApproximate() ? List.of(total, Cells.APPROXIMATE) : List.of(total);
+                        .formatted(row(message.getTotal(), "").toArray());
+        return message.getApproximate() ? List.of(total, Cells.APPROXIMATE) : List.of(total);
     }
 
     private List<String> notes(MemberRows members) {
@@ -69,11 +84,11 @@ record TopText(TopResponse top, List<String> ofTenants) {
 
     private List<List<List<String>>> lists(int rowsMax) {
         var prefixes =
-                top.getPrefixesList().stream()
+                message.getPrefixesList().stream()
                         .map(row -> row(row.getLoad(), tenant(row) + Cells.prefix(row.getKey())));
-        var keys = top.getKeysList().stream().map(row -> row(row.getLoad(), key(row)));
+        var keys = message.getKeysList().stream().map(row -> row(row.getLoad(), key(row)));
         List<List<String>> clients = clients(rowsMax);
-        boolean moreClients = isCut("clients") || top.getClientsCount() > rowsMax;
+        boolean moreClients = isCut("clients") || message.getClientsCount() > rowsMax;
         boolean moreConnections =
                 isCut("connections") || clients.size() < clients(Integer.MAX_VALUE).size();
         String client = moreConnections && !moreClients ? "CLIENT (not all connections)" : "CLIENT";
@@ -84,7 +99,7 @@ record TopText(TopResponse top, List<String> ofTenants) {
     }
 
     private boolean isCut(String list) {
-        return top.getCutList().contains(list);
+        return message.getCutList().contains(list);
     }
 
     private static List<List<String>> list(
@@ -97,10 +112,10 @@ record TopText(TopResponse top, List<String> ofTenants) {
     /** Connections stand below their client, as far as they take no room from other clients. */
     private List<List<String>> clients(int rowsMax) {
         List<List<String>> rows = new ArrayList<>();
-        int spare = Math.max(0, rowsMax - top.getClientsCount());
-        for (TopRow client : top.getClientsList()) {
+        int spare = Math.max(0, rowsMax - message.getClientsCount());
+        for (TopRow client : message.getClientsList()) {
             List<TopRow> connections =
-                    top.getConnectionsList().stream().filter(one -> isOf(client, one)).toList();
+                    message.getConnectionsList().stream().filter(one -> isOf(client, one)).toList();
             String user = client.getUser().isEmpty() ? "" : Cells.name(client.getUser()) + " at ";
             if (connections.size() == 1 && connections.get(0).getLoad().equals(client.getLoad())) {
                 rows.add(row(client.getLoad(), user + address(connections.get(0))));
