@@ -2,7 +2,6 @@ package io.metastore.node.index;
 
 import com.google.protobuf.ByteString;
 import io.metastore.api.EtcdError;
-import io.metastore.api.EtcdException;
 import io.metastore.api.admin.Index;
 import io.metastore.api.admin.IndexStatus;
 import io.metastore.api.admin.IndexStatus.State;
@@ -12,6 +11,7 @@ import io.metastore.metrics.Meters;
 import io.metastore.mvcc.MvccStore;
 import io.metastore.mvcc.ReadTxn;
 import io.metastore.node.runtime.CorruptionGuard;
+import io.metastore.node.runtime.Failures;
 import io.metastore.node.runtime.NodeEnvironment;
 import io.metastore.query.IndexedField;
 import io.metastore.query.Query;
@@ -180,7 +180,7 @@ public final class Indexes {
             try (ReadTxn txn = store.read()) {
                 return guard.read(() -> step(txn, startNanos));
             } catch (RuntimeException e) {
-                if (!(e instanceof EtcdException gone && gone.error() == EtcdError.TENANT_GONE)) {
+                if (!Failures.is(e, EtcdError.TENANT_GONE)) {
                     warn("has failed: " + e);
                 }
                 retryBytes = Long.MAX_VALUE;

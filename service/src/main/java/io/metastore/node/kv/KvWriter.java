@@ -165,7 +165,7 @@ public final class KvWriter {
             return built.room();
         }
         Throwable cause = Failures.cause(failure);
-        if (cause instanceof EtcdException e && e.error() == EtcdError.ANSWER_TOO_LARGE) {
+        if (Failures.is(cause, EtcdError.ANSWER_TOO_LARGE)) {
             warning.refused(answers.memory().bytesMax() / ResponseRoom.COPIES);
             throw EtcdError.REQUEST_TOO_LARGE.exception();
         }

@@ -126,7 +126,6 @@ public final class ResponseBuilder {
     }
 
     private static boolean isNoRoom(Throwable failure) {
-        Throwable cause = Failures.cause(failure);
-        return cause instanceof EtcdException e && e.error() == EtcdError.TOO_MANY_REQUESTS;
+        return Failures.is(failure, EtcdError.TOO_MANY_REQUESTS);
     }
 }

@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.google.protobuf.Message;
 import io.metastore.api.EtcdError;
-import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseGrantResponse;
 import io.metastore.api.etcdserverpb.LeaseKeepAliveRequest;
@@ -121,8 +120,7 @@ public final class LeaseService {
     }
 
     private static LeaseRevokeResponse unlessGone(Throwable failure, LeaseRevokeResponse response) {
-        if (Failures.cause(failure) instanceof EtcdException known
-                && known.error() == EtcdError.LEASE_NOT_FOUND) {
+        if (Failures.is(failure, EtcdError.LEASE_NOT_FOUND)) {
             return response;
         }
         throw new CompletionException(Failures.cause(failure));

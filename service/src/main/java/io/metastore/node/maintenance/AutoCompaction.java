@@ -1,7 +1,6 @@
 package io.metastore.node.maintenance;
 
 import io.metastore.api.EtcdError;
-import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.CompactionRequest;
 import io.metastore.command.Command;
 import io.metastore.node.replication.Proposer;
@@ -104,8 +103,7 @@ final class AutoCompaction {
     }
 
     private static boolean isCompactedAlready(Throwable failure) {
-        return Failures.cause(failure) instanceof EtcdException refusal
-                && refusal.error() == EtcdError.COMPACTED;
+        return Failures.is(failure, EtcdError.COMPACTED);
     }
 
     private long nowMillis() {

@@ -1,16 +1,15 @@
 package io.metastore.node.maintenance;
 
-import io.metastore.api.etcdserverpb.Member;
 import io.metastore.mvcc.hash.HashAnswer;
 import io.metastore.mvcc.hash.StoreHash;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.PeerRequestSender;
+import io.metastore.node.runtime.Stages;
 import io.metastore.peer.HistoryHashRequest;
 import io.metastore.raft.Consensus;
 import io.metastore.verification.ClusterHashes;
 import io.metastore.verification.PeerHash;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Collects the hashes of this member and, over the peer port, those of the others. Any thread. */
@@ -78,20 +77,13 @@ public final class PeerHashes implements ClusterHashes {
     }
 
     private CompletionStage<List<PeerHash>> askAll(HistoryHashRequest request, long millis) {
-        List<CompletableFuture<PeerHash>> answers =
-                cluster.others().stream()
-                        .map(Member::getID)
-                        .map(id -> ask(id, request, millis))
-                        .toList();
-        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenApply(all -> answers.stream().map(CompletableFuture::join).toList());
+        return Stages.ofEach(cluster.others(), other -> ask(other.getID(), request, millis));
     }
 
     /** A member that is down or fails proves nothing, so it counts as one without a hash. */
-    private CompletableFuture<PeerHash> ask(long id, HistoryHashRequest request, long millis) {
+    private CompletionStage<PeerHash> ask(long id, HistoryHashRequest request, long millis) {
         return requests.historyHash(id, request, millis)
                 .thenApply(response -> new PeerHash(id, HashMessages.decode(response)))
-                .exceptionally(failure -> new PeerHash(id, null))
-                .toCompletableFuture();
+                .exceptionally(failure -> new PeerHash(id, null));
     }
 }

@@ -6,6 +6,7 @@ import io.metastore.auth.PermissionCheck;
 import io.metastore.events.Timeline;
 import io.metastore.log.LogLine;
 import io.metastore.node.access.Caller;
+import io.metastore.node.runtime.Stages;
 import io.metastore.peer.TimelineEvent;
 import io.metastore.peer.TimelineResponse;
 import java.util.ArrayList;
@@ -98,16 +99,7 @@ public final class ClusterTimeline {
     }
 
     private CompletionStage<List<Told>> collect() {
-        CompletionStage<List<Told>> all = CompletableFuture.completedStage(new ArrayList<>());
-        for (Member member : cluster.members()) {
-            all = all.thenCombine(timelineOf(member), ClusterTimeline::add);
-        }
-        return all;
-    }
-
-    private static List<Told> add(List<Told> all, Told one) {
-        all.add(one);
-        return all;
+        return Stages.ofEach(cluster.members(), this::timelineOf);
     }
 
     private CompletionStage<Told> timelineOf(Member member) {

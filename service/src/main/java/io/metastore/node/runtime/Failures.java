@@ -1,5 +1,7 @@
 package io.metastore.node.runtime;
 
+import io.metastore.api.EtcdError;
+import io.metastore.api.EtcdException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -19,6 +21,11 @@ public final class Failures {
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** Whether a stage has failed with this error. */
+    public static boolean is(Throwable failure, EtcdError error) {
+        return cause(failure) instanceof EtcdException known && known.error() == error;
     }
 
     /** The exception that a stage failed with, without the wrapper that dependent stages add. */

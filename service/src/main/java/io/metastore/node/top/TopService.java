@@ -12,16 +12,17 @@ import io.metastore.metrics.Meters;
 import io.metastore.node.access.Caller;
 import io.metastore.node.membership.ClusterView;
 import io.metastore.node.membership.PeerRequestSender;
+import io.metastore.node.runtime.Stages;
 import io.metastore.node.runtime.TaskScheduler;
 import io.metastore.node.traffic.Measurement;
 import io.metastore.node.traffic.Traffic;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -109,19 +110,15 @@ public final class TopService {
         int millis = TopLimits.intervalMillis(request.getIntervalMillis());
         var own = begin(request).orElseThrow(EtcdError.TOO_MANY_REQUESTS::exception);
         List<Member> members = cluster.members();
-        List<CompletableFuture<TopResponse>> reports = new ArrayList<>();
-        for (Member member : members) {
-            reports.add(member.getID() == cluster.self() ? own : ask(member, request, millis));
-        }
-        return CompletableFuture.allOf(reports.toArray(CompletableFuture[]::new))
+        Function<Member, CompletionStage<TopResponse>> report =
+                member -> member.getID() == cluster.self() ? own : ask(member, request, millis);
+        return Stages.ofEach(members, report)
                 .thenApplyAsync(
-                        done -> {
-                            var all = reports.stream().map(CompletableFuture::join).toList();
-                            return Ranking.of(all, request.getOrder(), limit)
-                                    .setIntervalMillis(millis)
-                                    .addAllMembers(named(members, all))
-                                    .build();
-                        },
+                        all ->
+                                Ranking.of(all, request.getOrder(), limit)
+                                        .setIntervalMillis(millis)
+                                        .addAllMembers(named(members, all))
+                                        .build(),
                         caller.executor());
     }
 

@@ -1,7 +1,6 @@
 package io.metastore.rest.lease;
 
 import io.metastore.api.EtcdError;
-import io.metastore.api.EtcdException;
 import io.metastore.api.etcdserverpb.LeaseGrantRequest;
 import io.metastore.api.etcdserverpb.LeaseTimeToLiveRequest;
 import io.metastore.jdk.Digests;
@@ -57,8 +56,7 @@ record RepeatableGrants(LeaseService leases) {
         return grant(request, caller)
                 .exceptionallyCompose(
                         failure ->
-                                Failures.cause(failure) instanceof EtcdException known
-                                                && known.error() == EtcdError.LEASE_EXISTS
+                                Failures.is(failure, EtcdError.LEASE_EXISTS)
                                         ? find(request, caller)
                                         : CompletableFuture.failedFuture(failure));
     }
